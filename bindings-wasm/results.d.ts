@@ -169,6 +169,7 @@ export type FindingCode =
   | "DISK_NEARLY_FULL"
   | "DISK_PEAK"
   | "DISK_SKEW"
+  | "DISK_USE_HIGH"
   | "DRAINED_BROKER"
   | "DRAIN_INCOMPLETE"
   | "DUPLICATE_REPLICA"
@@ -180,6 +181,7 @@ export type FindingCode =
   | "FRAGILE"
   | "GOAL_NOT_RECORDED"
   | "HAND_BACK_UNAVAILABLE"
+  | "HOT_LEADER"
   | "INTERNAL_TOPICS"
   | "INTERNAL_TOPICS_ISOLATED"
   | "ISOLATION_BROKEN"
@@ -239,6 +241,7 @@ export type FindingCode =
   | "RACKS_NARROW"
   | "RACKS_UNBALANCED"
   | "RACKS_UNKNOWN"
+  | "RACK_DEPENDENCY"
   | "REASSIGNMENT_IN_FLIGHT"
   | "REASSIGNMENT_STUCK"
   | "REDUNDANCY_REDUCED"
@@ -273,6 +276,7 @@ export type FindingCode =
   | "UNKNOWN_EXEMPTION"
   | "UNKNOWN_PARTITION"
   | "UNKNOWN_POD"
+  | "UNREPLICATED_TOPIC"
   | "VACUOUS_ISOLATION"
   | "WRONG_CLUSTER";
 /** A format that `parse` reads. */
@@ -1244,6 +1248,8 @@ export interface Reassigned {
   moves: PartitionMove[];
   /** The brokers or the replication factor that were asked for, or `null` if the planner takes neither. It travels only with the whole result, so pass that to `after`, `validate` and `savePlan`. */
   goal?: PlanGoal;
+  /** What the plan changes, costs and risks, in words. */
+  overview: Overview;
 }
 /** The number of findings of each severity. */
 export interface Counts {
@@ -1345,6 +1351,30 @@ export interface PlanGoal {
   /** Whether a limit has left part of the work for another plan. */
   partial?: boolean;
 }
+/** A result in a few lines for people, as the command shows it. The wording may change in any release. */
+export interface Overview {
+  /** The answer in one line. */
+  headline: string;
+  /** The main figures. */
+  lines: OverviewLine[];
+  /** The skipped checks that no line mentions. */
+  notChecked: NotChecked[];
+  /** All of the above as plain text, with one line for each cause of findings. */
+  text: string;
+}
+/** One figure of an overview. */
+export interface OverviewLine {
+  /** What the line is about, such as `fullest disk`. */
+  label: string;
+  /** The figure, in words. */
+  text: string;
+  /** How much attention the figure needs, or `null` if it needs none. */
+  severity?: "info" | "warning" | "error";
+  /** The exact value of the rounded size that ends the text, or `null` if it ends otherwise. */
+  bytes?: string;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber?: SafeInteger;
+}
 /** A plan split into batches that run one after another. */
 export interface Batches {
   /** The verdict: `"fine"` if there are no errors or warnings. */
@@ -1429,6 +1459,10 @@ export interface Validation {
   notes: Note[];
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
+  /** The load on each broker across all topics, before and after the plan. Empty without the current assignment. */
+  brokers: BrokerChange[];
+  /** The verdict, and what the plan changes and costs, in words. */
+  overview: Overview;
 }
 /** The result of an audit. */
 export interface Audit {
@@ -1498,6 +1532,18 @@ export interface Audit {
   notChecked: NotChecked[];
   /** Notes about the input. */
   notes: Note[];
+  /** The health check in words: availability, disks, leaders, failures and isolation. */
+  overview: Overview;
+  /** The fullest log directory among those of known capacity, or `null` if there is none. */
+  fullestDisk: FullestDirectory | null;
+  /** The broker that leads the most, or `null` if no live broker leads a partition. */
+  busiestLeader: BusiestLeader | null;
+  /** The worst failure of one more broker. */
+  worstBrokerFailure: WorstFailure;
+  /** The worst failure of one rack, or `null` if racks are unknown or ignored. */
+  worstRackFailure: WorstFailure | null;
+  /** The data and disk use of each broker that reported its log directories. */
+  disks: BrokerDisk[];
 }
 /** The minimum and maximum load per broker. Ties go to the lowest broker id. */
 export interface Balance {
@@ -1511,6 +1557,43 @@ export interface Balance {
   maxBroker: number;
   /** The total across all brokers. */
   total: number;
+}
+/** The fullest log directory of a cluster. */
+export interface FullestDirectory {
+  /** The broker id. */
+  broker: number;
+  /** The path of the directory. */
+  logDir: string;
+  /** The use of its volume in percent, including other files. */
+  percent: string;
+  /** `percent` as a number. */
+  percentNumber: Percentage;
+}
+/** The broker that leads the most, compared with the other brokers of its pod. */
+export interface BusiestLeader {
+  /** The broker id. */
+  broker: number;
+  /** Number of partitions that it leads. */
+  partitions: number;
+  /** Their size in bytes, or `null` if the size of a partition in the cluster is unknown, or none holds data. */
+  bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
+  /** Those bytes as a percentage of the mean. Without bytes, this counts partitions. */
+  percentOfMean: string;
+  /** `percentOfMean` as a number. */
+  percentOfMeanNumber: Percentage;
+}
+/** The most harmful failure of one broker, or of one rack. Partitions that are already in such a state are not counted. */
+export interface WorstFailure {
+  /** The brokers that fail, sorted by id. Empty if no such failure stops a partition. */
+  brokers: number[];
+  /** Their rack, or `null` if they have none. */
+  rack: string | null;
+  /** Number of partitions that go offline. */
+  offline: number;
+  /** Number of partitions that reject `acks=all` writes, including offline ones. It is a lower bound if `min.insync.replicas` was not checked. */
+  belowMinIsr: number;
 }
 /** The result of a preflight check. */
 export interface Preflight {
@@ -1768,6 +1851,8 @@ export interface Recommendation {
   notes: Note[];
   /** The pod and rule that the cluster has, or `null` if it has none. They are also the first choice if they work and meet the request's constraints. Otherwise their findings say why they do not work. */
   current: RecommendedChoice | null;
+  /** The overview of the first choice, or why there is none. */
+  overview: Overview;
 }
 /** The topics that a canary rule does not apply to, in the form that its `exempt` accepts. */
 export interface ExemptTopics {
@@ -1832,8 +1917,10 @@ export interface RecommendedChoice {
   rackBalance: RackBalance | null;
   /** The sum of its costs in points, where lower is better. `null` for the current pod and the closest choice. */
   score: number | null;
-  /** Why it ranks behind the first choice, with the deciding figure. `null` for that one, and beside a current pod. */
+  /** The main reason why it ranks behind the first choice. `null` for that one, and beside a current pod. */
   drawback: string | null;
+  /** Its benefit, cost and findings in words. */
+  overview: Overview;
 }
 /** The partitions that a bad build in the pod can reach. */
 export interface PodExposure {
@@ -2492,6 +2579,8 @@ export interface Impact {
   causes: Cause[];
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
+  /** The costs in words. */
+  overview: Overview;
 }
 /** The minimum time needed to copy replicas. */
 export interface CopyTime {

@@ -254,6 +254,10 @@ impl Placement {
         this.py().import("podstripe._display")?.getattr("placement_repr")?.call1((this,))
     }
 
+    fn __str__<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        this.py().import("podstripe._summary")?.getattr("placement_text")?.call1((this,))
+    }
+
     /// Returns the tables that a notebook shows.
     #[pyo3(name = "_repr_html_")]
     fn html<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {

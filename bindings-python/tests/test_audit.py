@@ -85,7 +85,8 @@ def test_the_json_is_the_answer(kip_brokers: list[Broker], placed: list[list[int
     raw = json.loads(audited.to_json())
     assert list(raw) == [
         *("verdict", "counts", "findings", "causes", "isolation", "health", "racks", "balance", "load"),
-        *("notChecked", "notes"),
+        *("notChecked", "notes", "overview", "fullestDisk", "busiestLeader", "worstBrokerFailure"),
+        *("worstRackFailure", "disks"),
     ]
     assert raw["health"]["underMinIsr"] == audited.health.under_min_isr
     with pytest.raises(dataclasses.FrozenInstanceError):

@@ -70,8 +70,8 @@ def test_a_full_disk_gets_a_rebalance_if_its_pod_has_room(use, has_room):
 def test_empty_brokers_are_an_info_with_a_remedy():
     loaded = with_new_brokers(generate(1, (4, 4, 4), 40, 0.85)).load()
     audit = loaded.audit()
-    assert (audit.verdict, findings(audit)) == ("fine", {"UNDERUSED_BROKER": "info"})
-    assert audit.causes[0].remedy.broker_ids == (13, 14, 15)
+    assert (audit.verdict, findings(audit)) == ("fine", {"UNDERUSED_BROKER": "info", "DISK_USE_HIGH": "info"})
+    assert audit.causes[1].remedy.broker_ids == (13, 14, 15)
     assert not loaded.after(loaded.fill(broker_ids=[13, 14, 15])).audit().findings
 
 

@@ -52,23 +52,22 @@ class TestAudit:
     def test_a_cluster_that_is_fine(self, placed: str) -> None:
         ended = podstripe(*self.JOB, stdin=placed)
         assert (ended.code, ended.err) == (0, "")
-        assert ended.out.startswith("fine\nnot checked: in-sync replicas (needs ")
-        assert re.search(r"^  isolated by a rule +2  20  10  on 3 of 6 brokers \(50%\)$", ended.out, re.M)
-        assert "\n  canary        3           2 " in ended.out
+        assert ended.out.startswith("fine: 20 partitions on 6 brokers\n\n  availability    not checked: needs topics ")
+        assert "\n  isolation       holds: the 3 brokers in isolated pods host only 2 of 20 partitions\n" in ended.out
+        assert re.search(r"^  canary +4 +2 +\d$", ended.out, re.M)
 
     def test_what_is_wrong(self) -> None:
         ended = podstripe(*AILING)
         assert (ended.code, ended.err) == (1, "")
-        assert ended.out.startswith("findings: 3 errors, 6 warnings\n")
-        for what, count in {"all": 5, "offline": 3, "under min ISR": 3, "at min ISR": 2, "reassigning": 0}.items():
-            assert re.search(rf"^  {what} +{count}$", ended.out, re.M)
+        assert ended.out.startswith("findings: 2 problems (3 errors and 6 warnings)\n")
+        assert "\nx availability    3 of 5 partitions are offline and 2 more under-replicated\n" in ended.out
         assert "\n  x error    OFFLINE_PARTITION          orders-0: " in ended.out
-        assert "\n  a          3            0          1         3  fenced\n" in ended.out
+        assert "\n  a          3         3        0  fenced\n" in ended.out
 
     def test_a_rule_that_does_not_hold(self) -> None:
         ended = podstripe("audit", "--brokers", KIP, "--current", DESCRIBE, *CANARY[:3], 4)
         assert ended.code == 1
-        assert re.search(r"^  violating isolation +6$", ended.out, re.M)
+        assert "\nx isolation       broken: replicas are in the wrong pod for 6 of 10 partitions\n" in ended.out
         assert ended.out.count("CANARY_OUTSIDE_POD") == 2 and ended.out.count("ORDINARY_INSIDE_POD") == 4
 
     def test_json_is_the_library_s(self, placed: str) -> None:
@@ -152,7 +151,7 @@ def test_an_empty_listing_is_accepted_when_it_is_said_to_be_one() -> None:
         "podstripe: standard input: the input is empty (pass --allow-empty to allow this)\n",
     )
     accepted = podstripe(*job, "--allow-empty", stdin="")
-    assert (accepted.code, accepted.out.splitlines()[0]) == (0, "fine")
+    assert (accepted.code, accepted.out.splitlines()[0]) == (0, "fine: 0 partitions on 6 brokers")
     assert "no partitions matched, so nothing was checked" in accepted.out
 
 
@@ -225,12 +224,14 @@ class TestBlastRadius:
 class TestOnATerminal:
     def test_colours_and_shapes(self) -> None:
         shown = on_terminal(*AILING, columns=100, code=1)
-        assert "\x1b[1;31mfindings: 3 errors" in shown and "✖ error" in shown
-        assert re.search(r"offline +\x1b\[0m\x1b\[1;31m +3|\x1b\[1;31m +3\x1b\[0m", shown)
+        assert "\x1b[1;31mfindings: 2 problems" in shown and "✖ error" in shown
+        assert "\x1b[1;31m3 of 5 partitions are offline" in shown
 
     @pytest.mark.parametrize("columns", [100, 160])
-    def test_everything_fits(self, columns: int, fleet: str, tmp_path: Path) -> None:
-        plan = tmp_path / "plan.json"
+    def test_everything_fits(self, columns: int, fleet: str, tmp_path: Path, monkeypatch) -> None:
+        # A remedy repeats the inputs, and a path cannot wrap.
+        monkeypatch.chdir(tmp_path)
+        plan = Path("plan.json")
         plan.write_text(fleet)
         cluster = ("--brokers", FLEET, "--pods", FLEET_PODS, *CANARY)
         jobs = [

@@ -37,7 +37,7 @@ class TestBatches:
         rows = ended.out.splitlines()
         assert rows[0] == "3 batches: 9 partitions, 14 new replicas"
         assert rows[2] == "  batch  partitions  new replicas    bytes  minimum time"
-        assert [row.split()[:2] for row in rows[3:8]] == [["1", "4"], ["2", "4"], ["3", "1"], [], ["data:", "before"]]
+        assert [row.split()[:2] for row in rows[3:8]] == [["1", "4"], ["2", "4"], ["3", "1"], [], ["broker", "data"]]
 
     def test_files_are_the_plan_together(self, plan: Path, tmp_path: Path) -> None:
         folder = tmp_path / "new" / "batches"

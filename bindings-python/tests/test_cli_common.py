@@ -84,9 +84,9 @@ def test_settings_come_from_a_file_and_the_environment(tmp_path: Path) -> None:
     file = tmp_path / "podstripe.toml"
     file.write_text('pods = "pods.json"\ncanary-name = "canary"\ncanary-interval = 10\n')
     options = ("--pods", tmp_path / "pods.json", "--canary-name", "canary", "--canary-interval", 5)
-    given = podstripe(*AUDIT, *options)
+    given = podstripe(*AUDIT, "--json", *options)
     settings = {"PODSTRIPE_CONFIG": str(file), "PODSTRIPE_CANARY_INTERVAL": "5"}
-    assert podstripe(*AUDIT, **settings).out == given.out != podstripe(*AUDIT).out
+    assert podstripe(*AUDIT, "--json", **settings).out == given.out != podstripe(*AUDIT, "--json").out
     shown = json.loads(podstripe("config", "--json", **settings).out)
     assert (shown["canary-interval"], shown["pods"]) == ("5", str(tmp_path / "pods.json"))
 

@@ -17,23 +17,22 @@ PLAN = """\
  {"topic": "orders", "partition": 3, "replicas": [1, 2, 3]}, {"topic": "new", "partition": 0, "replicas": [1]}]}"""
 
 PLAN_SHOWN = """\
-4 partitions on both sides: 1 move (1 replica to copy), 2 reordered only, 1 unchanged, 1 preferred \
-leader changes, 6 only in BEFORE, 1 only in AFTER
+4 partitions on both sides: 1 move (1 replica to copy), 2 reordered only, 1 unchanged, 1 preferred leader changes, \
+6 only in BEFORE, 1 only in AFTER
+
+  broker  replicas  leaders
+       0    4 -> 3   2 -> 2
+       1    5 -> 7   2 -> 3
+       2    6 -> 6   2 -> 1
+       3    6 -> 6   2 -> 3
+       4    5 -> 5   1 -> 1
+       5    4 -> 4   1 -> 1
 
   partition  before       after    reason
   new-0      -        ->  [1]      only after
   orders-0   [4,5,0]  ->  [4,5,1]  adds 1; removes 0
   orders-1   [2,3,1]  ->  [3,2,1]  preferred leader 2 -> 3
   orders-2   [0,4,5]  ->  [0,5,4]  followers reordered
-
-brokers: preferred leaders and replicas
-  broker  leaders             replicas
-       0        2  ->  2   =         4  ->  3  -1
-       1        2  ->  3  +1         5  ->  7  +2
-       2        2  ->  1  -1         6  ->  6   =
-       3        2  ->  3  +1         6  ->  6   =
-       4        1  ->  1   =         5  ->  5   =
-       5        1  ->  1   =         4  ->  4   =
 """
 
 

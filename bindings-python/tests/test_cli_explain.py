@@ -82,7 +82,7 @@ class TestOnATerminal:
     def test_long_topics_are_windowed(self) -> None:
         job = ("explain", "--brokers", KIP, "--topic", "t", "--partitions", 500, "--replication-factor", 3, *CANARY)
         shown = plain(on_terminal(*job))
-        assert "of 1500 replicas hidden; use --all to show them" in shown
+        assert "of 1500 replicas hidden; --all shows them" in shown
         assert len(shown.splitlines()) < 150
 
 

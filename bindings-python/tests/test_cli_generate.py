@@ -91,7 +91,7 @@ def test_canary_partitions_stay_in_their_pod(tmp_path: Path) -> None:
     plan = podstripe("generate", *cluster, "--seed", 1, "--reassignment-json")
     checked = podstripe("validate", "-", *cluster, stdin=plan.out).out
     assert "ISOLATION_BROKEN" not in checked
-    assert "findings: 1 warning, 2 info" in checked
+    assert checked.startswith("findings: 1 warning\n")
     assert "PODLESS_BROKER" in checked and "POD_DEPENDENCY" in checked
     without = podstripe("generate", *cluster[:-4], "--seed", 1, "--reassignment-json")
     assert "PODS_WITHOUT_RULE" in without.err
@@ -103,11 +103,9 @@ class TestOnATerminal:
         shown = on_terminal(*SEEDED, columns=100)
         assert "\x1b[36m" in shown
         lines = plain(shown).splitlines()
-        assert lines[0] == "6 brokers; 3 racks; 0 pods"
-        assert "plan: 10 partitions" in lines
+        assert lines[0] == "plan for 10 partitions, with seed 42"
         assert "  orders-0        [4,5,0]  ->  [5,3,1]  adds 3, 1; removes 4, 0; preferred leader 4 -> 5" in lines
-        assert "  a          0        2  ->  1  -1         4  ->  5  +1" in [line.rstrip() for line in lines]
-        assert "seed 42: the same seed gives the same plan" in lines
+        assert "a 0 4 → 5 2 → 1" in [" ".join(line.split()) for line in lines]
         assert "--seed 42 --reassignment-json > plan.json" in plain(shown)
 
     @pytest.mark.parametrize("columns", [80, 120])
@@ -115,7 +113,8 @@ class TestOnATerminal:
         cluster = ("--brokers", FLEET, "--pods", FLEET_PODS, "--current", DESCRIBE, *CANARY, "--seed", 1)
         rows = plain(on_terminal("generate", *cluster, columns=columns)).splitlines()
         assert max(map(len, rows)) <= columns
-        assert any(row.startswith("  -       -              0 ") and row.endswith("  unknown") for row in rows)
+        rows = plain(on_terminal("generate", *cluster, "--all", columns=columns)).splitlines()
+        assert any(row.split()[:2] == ["-", "0"] and row.endswith("  not registered") for row in rows if row)
 
     def test_text_is_the_tool_s_there_too(self) -> None:
         assert on_terminal(*SEEDED, "--text") == generated_text(seed=42)

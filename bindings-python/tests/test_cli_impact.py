@@ -43,21 +43,27 @@ def plan(tmp_path: Path) -> Path:
 
 
 SHOWN = """\
-fine: 1 info
+fine, but see the info below: the plan copies 2 replicas
 
-copied    2 replicas of 2 partitions, 622892 bytes, or 339673 bytes starting from the last tiered offset
-time      at least 5 min 10 s at 1000 bytes per second
-leaders   none must move; 0 preferred leaders differ
-groups    1 of 3 bumped, up to 3 times in total
-exposure  brokers 3,4,5: hosting 9 of 10 partitions -> 8 of 10
-canary    isolation violations: 9 -> 7
-strays    none
-not checked: disk capacity (needs a new snapshot or live cluster of Kafka 3.3 or later)
+  copies     2 replicas, 622.9 kB (622892 bytes)
+  tiered     starting from the last tiered offset copies only 339.7 kB (339673 bytes)
+  time       at least 5 min 10 s at 1.0 kB/s per broker
+  groups     1 of 3 consumer groups may rebalance, each up to 3 times
+  exposure   a bad build on brokers 3, 4, 5 can reach 9 partitions now, and 8 afterwards
+  isolation  9 partitions have replicas in the wrong pod now, and 7 afterwards
 
   severity  code            finding
-  . info    POD_DEPENDENCY  if pod canary fails, 2 partitions would be offline (1 now) and 5 below \
-min.insync.replicas, offline ones included (5 now); if pod stable fails, 2 partitions would be offline (1 now) and 5 \
-below min.insync.replicas, offline ones included (5 now)
+  . info    POD_DEPENDENCY  a failure of pod canary would then take 2 partitions offline instead of 1; a failure of \
+pod stable would then take 2 partitions offline instead of 1
+not checked: disk capacity (needs a new snapshot or live cluster of Kafka 3.3 or later)
+
+  pod     rack  broker              data
+  canary  a          3  938970 -> 942516
+  canary  b          4  938797 -> 938797
+  canary  c          5  938797 -> 938797
+  stable  a          0  938797 -> 935251
+  stable  b          1  938970 -> 938970
+  stable  c          2  938970 -> 938970
 
 disks and time: bytes received before any are freed, bytes freed, minimum times
   broker  pod     receives   freed   send time  receive time
@@ -75,7 +81,7 @@ def test_the_costs_of_a_plan(plan: Path) -> None:
     rows = [row.split() for row in ended.out.splitlines()]
     assert ["fraud", "share", "no", "no", "no", "0", "refunds"] in rows
     assert ["billing", "consumer", "yes", "yes", "no", "up", "to", "3"] in rows
-    assert ["hosted", "9", "->", "8", "-1", "1877767", "->", "1568094"] in rows
+    assert ["hosted", "9", "8", "1877767", "1568094"] in rows
     assert (
         "\nisolation: non-canary partitions with a replica in the pod, after the plan\n  partition\n  orders-0\n"
         in ended.out
@@ -105,12 +111,8 @@ def test_json_is_the_library_s(plan: Path) -> None:
 def test_what_is_not_known_is_said_so(plan: Path) -> None:
     ended = podstripe("impact", plan, *CLUSTER)
     rows = ended.out.splitlines()
-    assert rows[:3] == [
-        "copied   2 replicas of 2 partitions; sizes unknown: pass --log-dirs",
-        "time     unknown: pass --throttle",
-        "leaders  none must move; 0 preferred leaders differ",
-    ]
-    assert rows[3].startswith("strays ")
+    assert rows[:4] == ["fine: the plan copies 2 replicas", "", "  copies  2 replicas, of unknown size", ""]
+    assert "\nnot checked: bytes, disks and time (needs the sizes" in ended.out
     assert "groups:" not in ended.out and "exposure" not in ended.out and "isolation:" not in ended.out
 
 
@@ -118,27 +120,25 @@ def test_a_plan_from_standard_input_that_only_changes_an_order() -> None:
     text = '{"version": 1, "partitions": [{"topic": "orders", "partition": 0, "replicas": [5, 4, 0]}]}'
     ended = podstripe("impact", "-", *CLUSTER, "--exposed-broker-list", "4,5", stdin=text)
     assert ended.code == 0
-    assert ended.out.startswith("copied    nothing\ntime      none\n")
-    assert "leaders   none must move; 1 preferred leader differs; 1 partition is only reordered\n" in ended.out
-    assert "exposure  brokers 4,5: hosting 5 of 10 partitions -> 5 of 10\n" in ended.out
+    assert ended.out.startswith(
+        "fine: the plan copies nothing between brokers\n\n  leaders  1 partition gets another preferred leader\n\n"
+    )
+    assert "exposure: 10 partitions, measured on brokers 4,5\n" in ended.out
 
 
 def test_a_throttle_that_is_too_low(plan: Path, tmp_path: Path) -> None:
     logs = tmp_path / "logs.json"
     logs.write_text('[{"topic": "orders", "partition": 1, "localBytes": 5000, "writeRate": 1000}]')
     ended = podstripe("impact", plan, *CLUSTER, "--logs", logs, "--throttle", 1000)
-    assert (
-        "time     never completes: at 1000 bytes per second, producers write faster than replicas are copied\n"
-        in ended.out
-    )
-    assert "2 replicas of 2 partitions, 5000 bytes; 1 partition of unknown size not counted\n" in ended.out
+    assert ended.out.startswith("needs attention: time\n\n  copies  2 replicas, at least 5.0 kB (5000 bytes)\n")
+    assert "x time    never completes: at 1.0 kB/s per broker, producers write faster than" in ended.out
 
 
 def test_replicas_of_offline_brokers_are_left(tmp_path: Path) -> None:
     moved = written(tmp_path / "plan.json", orders_0=[0, 1, 2])
     ended = podstripe("impact", moved, "--brokers", FENCED, "--current", DESCRIBE, "--log-dirs", LOG_DIRS)
     assert ended.code == 0
-    assert "\nstrays   2 replicas left on offline brokers, 628642 bytes\n" in ended.out
+    assert "2 old replicas will stay on the disks of brokers that are down, 628.6 kB (628642 bytes)\n" in ended.out
     assert "This frees no disk space." in ended.out
     assert not any(command in ended.out for command in COMMANDS)
 
@@ -147,11 +147,12 @@ class TestOnATerminal:
     def test_sizes_and_times_are_for_people(self, plan: Path) -> None:
         shown = on_terminal("impact", plan, *EVERYTHING, columns=100)
         rows = plain(shown).splitlines()
-        assert rows[2:4] == [
-            "copied    2 replicas of 2 partitions, 622.9 kB, or 339.7 kB starting from the last tiered offset",
-            "time      at least 5 min 10 s at 1.0 kB per second",
+        assert rows[2:5] == [
+            "  copies     2 replicas, 622.9 kB",
+            "  tiered     starting from the last tiered offset copies only 339.7 kB",
+            "  time       at least 5 min 10 s at 1.0 kB/s per broker",
         ]
-        assert "\x1b[33misolation violations: 9 -> 7" in shown
+        assert "9 partitions have replicas in the wrong pod now, and 7 afterwards" in shown
 
     @pytest.mark.parametrize("columns", [60, 100, 160])
     def test_it_stays_within_the_width(self, columns: int, plan: Path) -> None:
@@ -168,7 +169,7 @@ class TestOnATerminal:
             file.write_text(json.dumps({"version": 1, "partitions": rows}))
         rule = ("--pods", COSTS / "pods.json", "--canary-name", "canary", "--canary-interval", 1)
         job = ("impact", plan, "--brokers", BROKERS, "--current", current, *rule)
-        assert "265 of 300 partitions hidden; use --all to show them" in plain(on_terminal(*job, code=1))
+        assert "265 of 300 partitions hidden; --all shows them" in plain(on_terminal(*job, code=1))
         assert "hidden" not in plain(on_terminal(*job, "--all", code=1))
 
 
@@ -218,7 +219,7 @@ def test_a_broker_without_room_is_named(plan: Path, tmp_path: Path) -> None:
     usable.write_text('{"0": 1000, "3": 30000}')
     ended = podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable)
     assert ended.code == 1 and "DISK_FULL" in ended.out
-    assert "disks     broker 0 would receive more bytes than it has free\n" in ended.out
+    assert "broker 0 receives 309673 bytes but has only 1000 free" in ended.out
     assert "  broker  pod     receives  free space   freed   send time  receive time\n" in ended.out
     assert "       0  stable    309673        1000  313219                5 min 10 s\n" in ended.out
     found = json.loads(podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable, "--json").out)
@@ -275,7 +276,7 @@ def test_coordinators_that_move_are_counted(tmp_path: Path) -> None:
     rows = [{"topic": "__consumer_offsets", "partition": 0, "replicas": [3, 1, 2]}]
     (tmp_path / "plan.json").write_text(json.dumps({"version": 1, "partitions": rows}))
     job = ("impact", tmp_path / "plan.json", "--current", "-", "--brokers", KAFKA / "list-endpoints.txt")
-    assert "\ncoordinators  1 group coordinator must move\n" in podstripe(*job, stdin=current).out
+    assert "\n  coordinators  1 group coordinator will move, so " in podstripe(*job, stdin=current).out
 
 
 def test_what_is_left_of_a_reassignment_in_flight(tmp_path: Path) -> None:
@@ -286,8 +287,7 @@ def test_what_is_left_of_a_reassignment_in_flight(tmp_path: Path) -> None:
     job = ("--current", "-", "--brokers", KAFKA / "list-endpoints.txt")
     again = podstripe("impact", written(tmp_path / "again.json", t_0=[3, 4, 5]), *job, stdin=current)
     assert (
-        "\ncopied   the rest of 3 replicas in flight; sizes unknown" in again.out
-        and "PLAN_CHANGES_NOTHING" in again.out
+        "  the rest of 3 replicas in progress, of unknown size\n" in again.out and "PLAN_CHANGES_NOTHING" in again.out
     )
     back = podstripe("impact", written(tmp_path / "back.json", t_0=[0, 1, 2]), *job, stdin=current)
-    assert back.code == 1 and "CANCEL_FIRST" in back.out and "replicas removed" not in back.out
+    assert back.code == 1 and "CANCEL_FIRST" in back.out and "  removes  " not in back.out

@@ -86,9 +86,8 @@ def test_an_unknown_rack_among_several_is_an_error():
 
 
 def test_the_next_steps_name_the_saved_plan():
-    steps = podstripe("drain", *FILES, "--broker-list", 0, "--save", "drain 0.json").out.partition("next steps")[2]
-    assert "podstripe apply 'drain 0.json'" in steps and "--reassignment-json-file 'drain 0.json'" in steps
-    assert "plan.json" not in steps
+    step = podstripe("drain", *FILES, "--broker-list", 0, "--save", "drain 0.json").out.partition("next: ")[2]
+    assert "podstripe apply 'drain 0.json'" in step and "plan.json" not in step
 
 
 def test_settings_with_accents_work_under_an_ascii_locale():

@@ -15,9 +15,13 @@ FLEET_JOB = (
 KIP_TOPIC = ("place", "--brokers", KIP, "--topic", "orders", "--replication-factor", 3, "--seed", 42)
 
 MAIN_JOB_OUTPUT = """\
-6 brokers; 0 racks; 2 pods
+placement of orders: 20 partitions, replication factor 3
 
-orders: 20 partitions, replication factor 3  replicas: broker pod
+  cluster    6 brokers; 2 pods
+  placed     as Kafka's controller would, with seed 42
+  isolation  2 of 20 partitions (10%) of orders are confined to pod canary
+
+orders: each replica shows its broker and pod; * marks an isolated partition
   partition    leader    followers
           0    3 stable  1 stable  2 stable
           1    1 stable  2 stable  3 stable
@@ -40,17 +44,16 @@ orders: 20 partitions, replication factor 3  replicas: broker pod
          18    1 stable  3 stable  2 stable
          19 *  6 canary  4 canary  5 canary
 
-load per broker
-  pod     broker  leaders  replicas
-  canary       4        0         2
-  canary       5        0         2
-  canary       6        2         2
-  stable       1        6        18
-  stable       2        6        18
-  stable       3        6        18
+  pod     broker  new replicas  new leaders
+  canary       4             2            0
+  canary       5             2            0
+  canary       6             2            2
+  stable       1            18            6
+  stable       2            18            6
+  stable       3            18            6
 
-* 2 of 20 partitions (10%) of orders are confined to pod canary
-seed 42: the same seed gives the same placement
+next: run this again with --save plan.json, and then create it with
+  podstripe apply plan.json --bootstrap-server HOST:PORT --canary-name canary --canary-interval 10
 """
 
 
@@ -76,16 +79,16 @@ def test_the_main_job() -> None:
 def test_a_fleet_from_a_table_and_a_pod_map() -> None:
     ended = podstripe(*FLEET_JOB)
     assert (ended.code, ended.err) == (0, "")
-    assert ended.out.startswith("30 brokers, 1 fenced; 3 racks; 3 pods\n")
+    assert "  cluster    30 brokers, 1 fenced; 3 racks; 3 pods\n" in ended.out
     assert "  partition    leader              followers\n" in ended.out
-    assert "  pod     rack      broker  leaders  replicas\n" in ended.out
-    assert lines_with(ended.out, "* ") == [
-        "* 1 of 12 partitions (8.3%) of orders is confined to pod canary and 1 broker without a pod "
+    assert "  pod     rack      broker  new replicas  new leaders\n" in ended.out
+    assert lines_with(ended.out, "  isolation  ") == [
+        "  isolation  1 of 12 partitions (8.3%) of orders is confined to pod canary and 1 broker without a pod "
         "(1 partition on those brokers)",
-        "* 1 of 12 partitions (8.3%) of clicks is confined to pod canary and 1 broker without a pod "
+        "  isolation  1 of 12 partitions (8.3%) of clicks is confined to pod canary and 1 broker without a pod "
         "(1 partition on those brokers)",
     ]
-    assert "  stable  use1-az2      14        0         0  fenced\n" in ended.out
+    assert "  stable  use1-az2      14             0            0  fenced\n" in ended.out
     assert lines_with(ended.out, "warning PODLESS_BROKERS: broker 30")
     assert lines_with(ended.out, "warning UNEVEN_RACKS: pod canary")
 
@@ -101,7 +104,7 @@ def test_a_pipe_gets_no_escapes_no_wrapping_and_no_trailing_blanks() -> None:
 def test_a_pipe_gets_every_partition() -> None:
     ended = podstripe(*KIP_TOPIC, "--partitions", 5000, *CANARY)
     assert len([line for line in ended.out.splitlines() if line[:11].strip().isdigit()]) == 5000
-    assert "* 500 of 5000 partitions (10%) of orders are confined to pod canary\n" in ended.out
+    assert "  isolation  500 of 5000 partitions (10%) of orders are confined to pod canary\n" in ended.out
 
 
 def test_json_is_the_library_s() -> None:
@@ -152,9 +155,10 @@ def test_names_beyond_ascii_are_utf_8_in_every_locale() -> None:
 def test_a_seed_is_drawn_and_shown() -> None:
     job = (*MAIN_JOB[: MAIN_JOB.index("--seed")],)
     first = podstripe(*job)
-    (line,) = lines_with(first.out, "seed ")
-    seed = line.removeprefix("seed ").split(":")[0]
-    assert podstripe(*job, "--seed", seed).out == first.out
+    (line,) = lines_with(first.out, "  placed  ")
+    seed = line.rpartition("with seed ")[2]
+    assert f"run this again with --seed {seed} --save plan.json" in first.out
+    assert podstripe(*job, "--seed", seed).out == first.out.replace(f"--seed {seed} ", "")
 
 
 @pytest.mark.parametrize("machine", ["--reassignment-json", "--replica-assignment"])
@@ -189,7 +193,7 @@ def test_the_share_with_replicas_in_the_pod_is_shown_if_it_is_another() -> None:
         stdin=brokers,
     )
     assert (
-        "* 2 of 4 partitions (50%) of t are confined to pod canary and 1 broker without a pod "
+        "  isolation  2 of 4 partitions (50%) of t are confined to pod canary and 1 broker without a pod "
         "(1 partition on those brokers); 1 (25%) has a replica on its brokers\n" in ended.out
     )
 
@@ -220,7 +224,7 @@ def test_racks_may_be_disabled() -> None:
 def test_kafka_s_tables_are_read_as_they_are(table: str) -> None:
     ended = podstripe("place", "--brokers", KAFKA / table, "--topic", "t", "--partitions", 6, "--replication-factor", 3)
     assert (ended.code, ended.err) == (0, "")
-    assert "; 3 racks; 0 pods\n" in ended.out
+    assert "; 3 racks\n" in ended.out
     assert ("  fenced\n" in ended.out) == ("fenced" in table)
 
 
@@ -243,13 +247,13 @@ class TestUnknownRacks:
         racks.write_text('{"a": [0, 3], "b": [1, 4], "c": [2, 5]}')
         ended = podstripe(*self.JOB, "--racks", racks)
         assert (ended.code, ended.err) == (0, "")
-        assert ended.out.startswith("6 brokers; 3 racks; 0 pods\n")
+        assert "  cluster  6 brokers; 3 racks\n" in ended.out
         assert "RACKS_UNKNOWN" not in ended.out
 
     def test_may_be_waived(self) -> None:
         ended = podstripe(*self.JOB, "--disable-rack-aware")
         assert (ended.code, ended.err) == (0, "")
-        assert ended.out.startswith("6 brokers; racks unknown; 0 pods\n")
+        assert "  cluster  6 brokers; racks unknown\n" in ended.out
         assert lines_with(ended.out, "note RACKS_UNKNOWN: ")
 
 

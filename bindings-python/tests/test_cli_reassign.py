@@ -50,17 +50,26 @@ def test_the_report_answers_first() -> None:
     ended = podstripe(*ISOLATE, "--log-dirs", LOG_DIRS, "--throttle", 1000)
     assert (ended.code, ended.err) == (0, "")
     rows = ended.out.splitlines()
-    assert rows[0] == (
-        "9 partitions change: 14 new replicas (2503345 bytes), 5 preferred leaders change; isolation violations: 9 -> 0"
-    )
-    assert "  canary  a          3        2  ->  0  -2         6  ->  1  -5" in rows
-    assert "time      at least 15 min 39 s at 1000 bytes per second" in rows
-    assert "findings" not in ended.out
-    assert [
-        row.split()[0]
-        for row in rows[rows.index("next steps: cancel a plan that is still running before you undo it") :]
-        if row.startswith("  ") and row[2] != " "
-    ] == [*("save", "apply", "execute", "verify", "cancel", "undo")]
+    assert rows[:3] == [
+        "plan to isolate: 9 partitions change; no warnings",
+        "",
+        "  copies     14 replicas, 2.5 MB (2503345 bytes)",
+    ]
+    assert "  time       at least 15 min 39 s at 1.0 kB/s per broker" in rows
+    assert "  isolation  9 partitions have replicas in the wrong pod now, and 0 afterwards" in rows
+    assert [row.split()[-6:] for row in rows if row.startswith("  canary  a  ")] == [["6", "->", "1", "2", "->", "0"]]
+    assert rows[-2] == "next: run this again with --save plan.json, and then execute the plan with"
+    assert rows[-1].startswith("  podstripe apply plan.json --bootstrap-server HOST:PORT --pods ")
+
+
+def test_the_recipe_for_kafkas_tool_is_shown_only_on_request() -> None:
+    assert "kafka-reassign-partitions" not in podstripe(*ISOLATE).out
+    for printed in (podstripe(*ISOLATE, "--all").out, podstripe(*ISOLATE, "--reassignment-json").err):
+        calls = [
+            row.partition("HOST:PORT ")[2] for row in printed.splitlines() if "kafka-reassign-partitions.sh" in row
+        ]
+        assert [call.split()[0] for call in calls] == ["--execute", "--verify", "--cancel", "--execute"]
+        assert calls[-1].endswith(" rollback.json")
 
 
 def test_the_costs_are_those_that_impact_shows(tmp_path: Path) -> None:
@@ -68,14 +77,16 @@ def test_the_costs_are_those_that_impact_shows(tmp_path: Path) -> None:
     plan.write_text(podstripe(*ISOLATE, "--log-dirs", LOG_DIRS, "--reassignment-json").out)
     costs = podstripe("impact", plan, *CLUSTER, *RULE, "--log-dirs", LOG_DIRS).out
     summary = costs.split("\n\n")[1]
-    assert summary.startswith("copied") and summary in podstripe(*ISOLATE, "--log-dirs", LOG_DIRS).out
+    assert summary.startswith("  copies") and summary in podstripe(*ISOLATE, "--log-dirs", LOG_DIRS).out
 
 
 def test_the_plan_is_accepted_and_its_rollback_undoes_it(tmp_path: Path) -> None:
     plan, back = podstripe(*ISOLATE, "--reassignment-json"), podstripe(*ISOLATE, "--rollback-json")
-    assert (plan.code, back.code, back.err) == (0, 0, plan.err)
-    [line] = plan.err.splitlines()
-    assert line.startswith("podstripe: info POD_DEPENDENCY: if pod stable fails, 9 partitions would be offline (1 now)")
+    assert (plan.code, back.code) == (0, 0) and plan.err.startswith(back.err)
+    [line] = back.err.splitlines()
+    assert line.startswith(
+        "podstripe: info POD_DEPENDENCY: a failure of pod stable would then take 9 partitions offline"
+    )
     checked = podstripe("validate", "-", *CLUSTER, *RULE, "--fail-on", "error", stdin=plan.out)
     assert checked.code == 0 and "ISOLATION_BROKEN" not in checked.out
     undone = podstripe("diff", DESCRIBE, "-", stdin=back.out)
@@ -86,8 +97,9 @@ class TestAGoalThatCannotBeReached:
     def test_has_no_plan(self) -> None:
         ended = podstripe(*FOUR)
         assert (ended.code, ended.err) == (1, "")
-        assert ended.out.startswith("no plan: 1 partition cannot reach the goal (pass --partial to plan the rest)\n")
-        assert "x error    TOO_FEW_BROKERS" in ended.out and "next steps" not in ended.out
+        assert ended.out.startswith("no plan: 1 partition cannot reach the goal; ")
+        assert "x error    TOO_FEW_BROKERS" in ended.out and "podstripe apply" not in ended.out
+        assert ended.out.endswith("next: remove the obstacle, or pass --partial to plan the rest\n")
 
     def test_says_so_beside_the_empty_plan(self) -> None:
         ended = podstripe(*FOUR, "--reassignment-json")
@@ -96,7 +108,7 @@ class TestAGoalThatCannotBeReached:
 
     def test_can_be_planned_in_part(self) -> None:
         ended = podstripe(*FOUR, "--partial")
-        assert ended.code == 1 and ended.out.startswith("9 partitions change: 9 new replicas; ")
+        assert ended.code == 1 and ended.out.startswith("plan to change the replication factor to 4: 9 partitions")
         assert podstripe(*FOUR, "--partial", "--fail-on", "never").code == 0
 
 
@@ -110,7 +122,7 @@ def test_what_a_limit_leaves_is_counted() -> None:
     ended = podstripe("drain", "--brokers", BROKERS, "--current", DESCRIBE, "--broker-list", 0, "--max-moves", 1)
     assert ended.code == 0
     assert ended.out.startswith(
-        "1 partition changes: 1 new replica\n3 partitions left for another plan: a limit was reached\n"
+        "plan to drain broker 0: 1 partition changes; a limit leaves 3 for another plan; no warnings\n"
     )
 
 
@@ -133,7 +145,7 @@ def test_a_pod_that_does_not_exist_is_refused_unless_accepted() -> None:
 def test_a_terminal_s_width_is_kept(columns: int) -> None:
     for job, code in ((ISOLATE, 0), (FOUR, 1)):
         shown = on_terminal(*job, "--log-dirs", LOG_DIRS, "--throttle", 10_000_000, columns=columns, code=code)
-        assert "\x1b[1m" in shown
+        assert "\x1b[1" in shown
         assert max(map(len, plain(shown).splitlines())) <= columns
 
 
@@ -176,4 +188,4 @@ def test_topics_by_a_pattern() -> None:
 def test_an_emptied_broker_is_no_skew() -> None:
     files = ("--brokers", KAFKA / "list-endpoints.txt", "--current", KAFKA / "describe.txt")
     ended = podstripe("drain", *files, "--broker-list", 0, "--reassignment-json")
-    assert (ended.code, ended.err) == (0, "")
+    assert ended.code == 0 and all(line.startswith("podstripe: to ") for line in ended.err.splitlines())

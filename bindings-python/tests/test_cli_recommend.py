@@ -43,7 +43,9 @@ def test_the_written_files_make_isolate_plan_the_choice(cluster):
     again = json.loads(podstripe("recommend", *SOURCE, "--json")[1])
     assert again["choices"][0] == again["current"] and again["current"]["podsJson"] == choice.pods_json
     assert podstripe("recommend", *SOURCE, "--write")[0] == 0
-    assert podstripe("recommend", *SOURCE)[1].splitlines()[0].endswith(f"interval {choice.interval}, as it is now")
+    assert podstripe("recommend", *SOURCE)[1].startswith(
+        f"keep brokers {', '.join(map(str, choice.pod_brokers))} as pod"
+    )
 
 
 def test_warnings_set_the_exit_code_only_on_request():
@@ -110,5 +112,5 @@ def test_rule_options_fix_the_name_and_interval_and_add_exemptions():
 
 def test_the_report_fits_a_terminal():
     lines = plain(on_terminal("recommend", *SOURCE)).splitlines()
-    assert lines[0].startswith("pod canary: brokers ") and any("--choice" in line for line in lines)
+    assert lines[0].startswith("use brokers ") and any("--choice" in line for line in lines)
     assert max(map(len, lines)) <= 80

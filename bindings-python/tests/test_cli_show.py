@@ -22,7 +22,7 @@ SHOWN = {
     "execute.txt": "  pay-ments.v1          3  3,4,5     /var/lib/kafka/b3,/var/lib/kafka/b4,/var/lib/kafka/b5\n",
     "generate.txt": "        0  4,5,0    ->  3,4,5     /var/lib/kafka/b4,/var/lib/kafka/b5,/var/lib/kafka/b0\n",
     "kcat.json": "note RACKS_UNKNOWN: kcat shows no racks, so racks are unknown\n",
-    "kcat.txt": "6 brokers; racks unknown; 0 pods\nbrokers 0,1,2,3,4,5\n",
+    "kcat.txt": "6 brokers; racks unknown\nbrokers 0,1,2,3,4,5\n",
     "list-endpoints-fenced.txt": "       3  a     x fenced\n",
     "list-endpoints.txt": "  broker  rack\n       0  a\n",
     "list-running.txt": "  orders          1  1,2,3,4,0    3,4     0         > reassigning\n",
@@ -189,7 +189,7 @@ class TestOnATerminal:
         shown = plain(on_terminal("show", text))
         assert "        700    none  1         1    ✖ offline\n" in shown
         assert "  ⋮\n" in shown
-        assert "  964 of 1000 partitions hidden; use --all to show them\n" in shown
+        assert "  964 of 1000 partitions hidden; --all shows them\n" in shown
         whole = plain(on_terminal("show", text, "--all"))
         assert len(whole.splitlines()) > 1000 and "hidden" not in whole
 
@@ -201,4 +201,4 @@ class TestOnATerminal:
 
 def test_a_fleet() -> None:
     ended = podstripe("show", FLEET)
-    assert ended.out.startswith("the output of kafka-cluster list-endpoints\n30 brokers, 1 fenced; 3 racks; 0 pods\n")
+    assert ended.out.startswith("the output of kafka-cluster list-endpoints\n30 brokers, 1 fenced; 3 racks\n")

@@ -25,9 +25,13 @@ PROGRESS = re.compile(r"(\rpodstripe: [^\r\n]* \(\d+ s\) *)+\r +\r")
 
 
 def on_terminal(
-    *arguments: object, columns: int = 80, changes: Mapping[str, str] | None = None, code: int = 0, fresh: bool = False
+    *arguments: object,
+    columns: int = 80,
+    changes: Mapping[str, str] | None = None,
+    code: int | None = 0,
+    fresh: bool = False,
 ) -> str:
-    """What the command writes to a terminal of some width."""
+    """What the command writes to a terminal of some width. With a `code` of `None`, it may have findings."""
     ours, its = pty.openpty()
     fcntl.ioctl(its, termios.TIOCSWINSZ, struct.pack("HHHH", 40, columns, 0, 0))
     variables = {"TERM": "xterm-256color", "LC_ALL": "C.UTF-8", "PAGER": "cat", **(changes or {})}
@@ -46,7 +50,7 @@ def on_terminal(
         written += piece
     os.close(ours)
     process.join(forked.TIMEOUT)
-    assert process.exitcode == code
+    assert process.exitcode in ((0, 1) if code is None else (code,))
     return PROGRESS.sub("", written.decode()).replace("\r\n", "\n")
 
 
@@ -59,13 +63,13 @@ def test_colours_and_shapes() -> None:
     assert "\x1b[35m" in shown
     assert "          9 ◆  6 canary  4 canary  5 canary\n" in plain(shown)
     assert "  ─────────    ────────  ──────────────────\n" in plain(shown)
-    assert "◆ 2 of 20 partitions (10%) of orders are confined to pod canary\n" in plain(shown)
-    assert "  stable       1        6  ████████████████        18  ████████████████\n" in plain(shown)
+    assert "isolation  2 of 20 partitions (10%) of orders are confined to pod canary\n" in plain(shown)
+    assert "  stable       1            18            6\n" in plain(shown)
 
 
 def test_a_person_sees_pods_and_racks_where_they_change() -> None:
-    shown = plain(on_terminal(*FLEET_JOB, "--partitions", 24))
-    load = shown[shown.index("load per broker") :]
+    shown = plain(on_terminal(*FLEET_JOB, "--partitions", 24, "--all"))
+    load = shown[shown.index("new replicas") :]
     assert load.count("use1-az1  ") == 3
     assert load.count("  canary  use1") == 1
 
@@ -81,18 +85,18 @@ def test_a_terminal_that_has_only_ascii() -> None:
     shown = on_terminal(*MAIN_JOB, changes={"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}, fresh=True)
     assert shown.isascii()
     assert "          9 *  6 canary" in plain(shown)
-    assert "  stable       1        6  ################" in plain(shown)
+    assert "  ------  ------  ------------  -----------\n" in plain(shown)
 
 
 @pytest.mark.parametrize("columns", [40, 80, 140])
 @pytest.mark.parametrize("factor", [1, 5])
 def test_tables_stay_within_the_width(columns: int, factor: int) -> None:
     job = overriding(*FLEET_JOB, "--partitions", 24, "--replication-factor", factor)
-    shown = plain(on_terminal(*job, columns=columns))
+    shown = plain(on_terminal(*job, "--all", columns=columns))
     tables = [line for line in shown.splitlines() if line.startswith("  ") and "use1-" in line]
-    # The load of a broker needs 53 columns here.
-    assert max(map(len, tables)) <= max(columns, 53)
-    assert shown[: shown.index("load per")].count("use1-") == 24 * factor
+    # The load of a broker needs 61 columns here.
+    assert max(map(len, tables)) <= max(columns, 61)
+    assert shown[shown.index("  partition ") : shown.index("new replicas")].count("use1-") == 24 * factor
 
 
 def test_warnings_are_wrapped_and_in_their_colour() -> None:
@@ -107,15 +111,15 @@ class TestLongTopics:
 
     def test_show_head_canary_partitions_and_tail(self) -> None:
         shown = plain(on_terminal(*self.JOB))
-        ids = [int(id) for id in re.findall(r"^ +(\d+) [ ◆] ", shown[: shown.index("load per")], re.MULTILINE)]
-        assert ids == [*range(30), *range(39, 130, 10), *range(4995, 5000)]
-        assert shown.count("          ⋮\n") == 11
-        assert "  4955 of 5000 partitions hidden, 486 of them marked ◆; use --all to show them\n" in shown
-        assert "◆ 500 of 5000 partitions (10%) of orders are confined to pod canary" in shown
+        ids = [int(id) for id in re.findall(r"^ +(\d+) [ ◆] ", shown[: shown.index(" hidden")], re.MULTILINE)]
+        assert ids == [0, 1, 9, 4999]
+        assert shown.count("          ⋮\n") == 2
+        assert "  4996 of 5000 partitions hidden, 498 of them marked ◆; --all shows them\n" in shown
+        assert "isolation  500 of 5000 partitions (10%) of orders are confined to pod canary" in shown
 
     def test_are_shown_whole_if_asked_for(self) -> None:
         shown = plain(on_terminal(*self.JOB, "--all"))
-        assert len(re.findall(r"^ +\d+ [ ◆]  ", shown[: shown.index("load per")], re.MULTILINE)) == 5000
+        assert len(re.findall(r"^ +\d+ [ ◆]  ", shown[: shown.index("new replicas")], re.MULTILINE)) == 5000
         assert "hidden" not in shown
 
 
@@ -125,11 +129,10 @@ def test_many_brokers_are_summed_up_by_pod_and_rack(tmp_path: Path) -> None:
     brokers.write_text(json.dumps([{"id": id, "rack": f"r{id % 3}", "pod": pods[id % 10 == 0]} for id in range(90)]))
     job = ("place", "--brokers", brokers, "--topic", "t", "--partitions", 100, "--replication-factor", 3, *CANARY)
     shown, whole = plain(on_terminal(*job)), plain(on_terminal(*job, "--all"))
-    assert "  pod     rack  brokers  leaders each  replicas each\n" in shown
-    assert "  canary  r0          3  " in shown
-    assert "  90 brokers by pod and rack; --all shows every broker\n" in shown
+    assert re.search(r"^  canary .*^  stable .* avg of \d+  ", shown, re.M | re.S)
+    assert "  a row of several brokers shows their average; --all shows all 90\n" in shown
     assert "  canary  r0         0  " in whole
-    assert "by pod and rack" not in whole
+    assert "average" not in whole
 
 
 def test_names_cannot_drive_the_terminal(tmp_path: Path) -> None:

@@ -31,8 +31,8 @@ def folder(tmp_path):
 def test_a_folder_of_files_is_planned_with_defaults(place, folder, tmp_path):
     options = ("--topics-file", folder, "--partitions", 2, "--replication-factor", 3)
     ended = place(*options, "--balance", "--save", tmp_path / "plan.json")
-    assert ended.code == 0 and "topics: 1 to create, 1 to grow, 0 left alone" in ended.out
-    assert "warning KEYS_MOVE" in ended.out and "not the controller's placement" in ended.out
+    assert ended.code == 0 and "topics: 1 to create, 1 to grow\n" in ended.out
+    assert "warning KEYS_MOVE" in ended.out and "on the least loaded brokers" in ended.out
     assert json.loads((tmp_path / "plan.json").read_text())["topicConfigs"] == {"new": {"retention.ms": "5"}}
     assert "cannot hold the topics' configs" in place(*options, "--reassignment-json").err
     assert "the files change 2" in place(*options, "--replica-assignment").err
@@ -103,11 +103,11 @@ def test_a_missing_topic_is_a_difference_unless_its_plan_is_saved(place, tmp_pat
 def test_a_difference_comes_with_its_command(place, tmp_path):
     (tmp_path / "t.yaml").write_text("- {name: orders, replicas: 2, min.insync.replicas: '1,$(x)'}")
     commands = [
-        "kafka-configs.sh --bootstrap-server b:9092 --alter --entity-type topics --entity-name=orders "
+        "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name=orders "
         "--add-config 'min.insync.replicas=[1,$(x)]'",
-        "podstripe change-replication-factor --bootstrap-server b:9092 --disable-rack-aware --topic=orders "
+        "podstripe change-replication-factor --bootstrap-server HOST:PORT --disable-rack-aware --topic=orders "
         "--replication-factor 2 --save replicas-2.json",
-        "podstripe apply replicas-2.json --bootstrap-server b:9092 --disable-rack-aware",
+        "podstripe apply replicas-2.json --bootstrap-server HOST:PORT --disable-rack-aware",
     ]
     options = ("--topics-file", tmp_path / "t.yaml", "--disable-rack-aware")
     assert "".join(f"  {it}\n" for it in commands) in place(*options).out

@@ -20,19 +20,17 @@ def plan(*replicas: list[int]) -> str:
 
 BAD_PLAN_SHOWN = """\
 findings: 2 errors
-not checked: what the plan changes, and whether it can finish (needs the current assignment)
-not checked: isolation (needs a canary pod and interval, or other rules)
-not checked: disk space (needs the current assignment and log directories)
 
   severity  cause
-  x error   broker 99 is not registered: 1 partition is in a reassignment that cannot finish; start the broker, \
-or move its replicas to other brokers
+  x error   broker 99 is not registered: 1 partition is in a reassignment that cannot finish; start the broker, or \
+use another one in the plan
 
   severity  code               finding
   x error   DUPLICATE_REPLICA  t-0: broker 1 appears more than once in the replica list; replace the duplicate replica
   x error   UNKNOWN_BROKER     t-1: broker 99 is not registered; Kafka rejects a plan that puts a new replica there
-
-load per broker, from the plan only
+not checked: what the plan changes, and whether it can finish (needs the current assignment)
+not checked: isolation (needs a canary pod and interval, or other rules)
+not checked: disk space (needs the current assignment and log directories)
 """
 
 
@@ -40,27 +38,27 @@ def test_faults() -> None:
     ended = podstripe("validate", "-", "--brokers", BROKERS, "--disable-rack-aware", stdin=plan([1, 1], [2, 99]))
     assert (ended.code, ended.err) == (1, "")
     assert ended.out.startswith(BAD_PLAN_SHOWN)
-    assert ended.out.endswith("  -         99        0         1\n")
+    assert ended.out.endswith("  -         99                 1                0  not registered\n")
 
 
 def test_a_plan_that_is_fine() -> None:
     ended = podstripe("validate", GENERATE, "--half", "proposed", "--brokers", BROKERS, "--current", DESCRIBE)
     assert (ended.code, ended.err) == (0, "")
-    assert ended.out.startswith("fine\n")
+    assert ended.out.startswith("fine: the plan changes 10 partitions\n")
 
 
 def test_infos_alone_are_fine() -> None:
     text = '{"version": 1, "partitions": [{"topic": "orders", "partition": 0, "replicas": [4, 5, 0]}, '
     text += '{"topic": "orders", "partition": 1, "replicas": [2, 3, 4]}]}'
     ended = podstripe("validate", "-", "--current", DESCRIBE, stdin=text)
-    assert (ended.code, ended.out.splitlines()[0]) == (0, "fine: 1 info")
+    assert (ended.code, ended.out.splitlines()[0]) == (0, "fine, but see the info below: the plan changes 1 partition")
     assert ". info    NO_OP  orders-0: already has these replicas" in ended.out
 
 
 def test_warnings_are_findings() -> None:
     ended = podstripe("validate", KAFKA / "execute.txt", "--current", DESCRIBE)
     assert ended.code == 1
-    assert ended.out.startswith("findings: 2 warnings, 10 info\n")
+    assert ended.out.startswith("findings: 2 warnings\n")
     rows = ended.out.splitlines()
     # The worst first.
     worst = rows.index(next(row for row in rows if row.startswith("  severity   code")))
@@ -99,22 +97,23 @@ class TestOnATerminal:
     def test_severities_have_a_colour_and_a_shape(self) -> None:
         shown = on_terminal(*self.JOB, code=1)
         assert "\x1b[1;31m✖ error" in shown
-        assert "\x1b[32mfine" in on_terminal("validate", GENERATE, "--half", "proposed")
+        assert "\x1b[1mfine" in on_terminal("validate", GENERATE, "--half", "proposed")
 
     @pytest.mark.parametrize("columns", [80, 120])
     def test_a_long_finding_goes_on_below_itself(self, columns: int) -> None:
         rows = plain(on_terminal(*self.JOB, columns=columns, code=1)).splitlines()
         assert max(map(len, rows)) <= columns
-        continued = [row for row in rows if row.startswith(" " * 32) and row.strip()]
-        assert bool(continued) == (columns == 80)
+        continued = [row for row in rows if row.startswith(" " * 11) and row.endswith("]")]
+        assert continued
 
     def test_many_findings_have_few_causes(self, tmp_path: Path) -> None:
         text = tmp_path / "plan.json"
         text.write_text(plan(*[[id % 6, 9] for id in range(200)]))
         shown = plain(on_terminal("validate", text, "--brokers", BROKERS, code=1))
-        assert "findings hidden; use --all to show them\n" in shown
+        assert len(shown.splitlines()) <= 35 and shown.count("[BROKER_NOT_REGISTERED]") == 1
         assert "broker 9 is not registered: 200 partitions" in shown
-        assert "hidden" not in plain(on_terminal("validate", text, "--brokers", BROKERS, "--all", code=1))
+        whole = plain(on_terminal("validate", text, "--brokers", BROKERS, "--all", code=1))
+        assert whole.count("UNKNOWN_BROKER") == 200
 
 
 BAD = {

@@ -114,9 +114,11 @@ def lopsided(size):
 def test_uneven_data_is_an_info_that_its_remedy_clears():
     cluster = cluster_of("aabbcc", lopsided(40 * GB))
     audit = cluster.audit()
-    assert codes(audit) == {"DISK_SKEW": "info"} and "is at 199% of the share" in audit.findings[0].message
+    assert codes(audit) == {"DISK_SKEW": "info", "DISK_USE_HIGH": "info"}
+    assert "holds 99% more data than an even share" in audit.findings[1].message
     assert (audit.causes[0].remedy.call, audit.causes[0].remedy.bytes_only) == ("rebalance", True)
-    assert codes(cluster.after(cluster.rebalance(bytes_only=True)).audit()) == {}
+    assert codes(cluster.after(cluster.rebalance(bytes_only=True)).audit()) == {"HOT_LEADER": "info"}
+    assert codes(cluster.after(cluster.rebalance()).audit()) == {}
 
 
 def test_data_that_no_move_can_even_out_is_no_finding():

@@ -56,7 +56,7 @@ def test_a_placement_prints_its_verdict() -> None:
     assert repr(place(BROKERS, NEW, seed=1)) == "<Placement of 1 topic(s), seed 1, verdict 'fine'>"
     for cluster in (CLUSTER, BROKERS):
         failed = place(cluster, [NEW, Topic("wide", 1, 99)], seed=1, errors="report")
-        assert str(failed).startswith("<Placement of 2 topic(s), seed 1, verdict 'findings'; failed: 'wide'")
+        assert repr(failed).startswith("<Placement of 2 topic(s), seed 1, verdict 'findings'; failed: 'wide'")
         assert "99" in failed._repr_html_()
     large = Topic("new", 6, 3, expected_bytes="9TB")
     assert "verdict 'fine'; not checked: " in repr(CLUSTER.place(large, seed=1))

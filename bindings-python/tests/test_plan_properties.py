@@ -162,7 +162,7 @@ def test_no_plan_loses_a_rack_or_overfills_a_volume_or_burdens_a_pod_silently(pl
 
     for pod in ("stable", "canary"):
         now, then = cluster.offline_without(pod), after.offline_without(pod)
-        expected = f"if pod {pod} fails, {then} partition{'s' * (then != 1)} would be offline ({now} now)"
+        expected = f"pod {pod} would then take {then} partition{'s' * (then != 1)} offline instead of {now}"
         assert (expected in text("POD_DEPENDENCY")) == (then > now)
     assert all(each.severity == "info" for each in planned.findings if each.code == "POD_DEPENDENCY")
 

@@ -75,9 +75,8 @@ def test_a_correct_isolation_counts_the_partitions_that_fail_with_each_pod():
     planned = podstripe.isolate(brokers("abcabc", "sssccc"), current, canary=CANARY)
     assert (planned.verdict, planned.counts["info"]) == ("fine", 1)
     assert messages(planned)["POD_DEPENDENCY"] == (
-        "if pod canary fails, 1 partition would be offline (0 now) and 1 below min.insync.replicas, offline ones "
-        "included (1 now); if pod stable fails, 2 partitions would be offline (1 now) and 2 below min.insync.replicas, "
-        "offline ones included (2 now)"
+        "a failure of pod canary would then take 1 partition offline instead of 0; "
+        "a failure of pod stable would then take 2 partitions offline instead of 1"
     )
 
 
@@ -90,7 +89,7 @@ def test_the_pod_counts_are_those_of_impact_when_replicas_are_out_of_sync():
     planned = cluster.isolate()
     exposure = cluster.impact(planned, exposed_brokers=[4, 5, 6]).exposure
     assert (exposure.before.offline, exposure.after.offline) == (2, 3)
-    assert "if pod canary fails, 3 partitions would be offline (2 now)" in messages(planned)["POD_DEPENDENCY"]
+    assert "pod canary would then take 3 partitions offline instead of 2" in messages(planned)["POD_DEPENDENCY"]
 
 
 @pytest.mark.parametrize(
@@ -209,7 +208,9 @@ def test_rebalance_names_a_full_directory_that_it_cannot_relieve():
 )
 def test_audit_checks_each_volume(sizes, expected):
     audit = podstripe.audit(**two_volumes(*([size] for size in sizes)))
-    assert (messages(audit), audit.verdict) == (expected, "findings" if expected else "fine")
+    warnings = {it.code: it.message for it in audit.findings if it.severity != "info"}
+    assert ("DISK_USE_HIGH" in messages(audit)) == (not expected)
+    assert (warnings, audit.verdict) == (expected, "findings" if expected else "fine")
     assert "disk capacity" not in [check.what for check in audit.not_checked]
     remedies = [cause.advice for cause in audit.causes if "between the directories" in cause.advice]
     assert len(remedies) == ("DIRECTORY_SKEW" in expected) and all("no planner does" in each for each in remedies)

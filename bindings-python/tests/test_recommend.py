@@ -161,7 +161,7 @@ def test_bad_options_name_their_cause(options, message):
     [
         ((5, 5, 1), {}, "Add 1 broker in rack c"),
         ((2, 1, 1), {}, "Add 1 broker in rack b and 1 broker in rack c"),
-        ((2, 2, 2), {"down": [1]}, "Add 1 broker in rack a, counting any of broker 1 that you bring back"),
+        ((2, 2, 2), {"down": [1]}, "Add 1 broker in rack a, or fewer if you bring back broker 1"),
         (
             (2, 2, 3),
             {"voters": [1, 2, 3, 4]},

@@ -72,7 +72,7 @@ def test_each_alternative_names_the_figure_that_decided():
     best, *others = short("abc" * 3, [1, 1, 3, 3, 3, 6, 6, 12] * 6).recommend().choices
     wider, spare = (next(it for it in others if it.tradeoff == name) for name in ("mostTopics", "spareBroker"))
     assert best.drawback is None and "11.4% of the partitions" in wider.drawback
-    assert spare.drawback == f"it scores {spare.score} against {best.score}, mostly for the load on the fullest broker"
+    assert spare.drawback == "it puts more load on the fullest broker" and spare.score > best.score
     assert spare.score > best.score
 
 
@@ -115,7 +115,7 @@ def test_the_growth_of_tiny_data_is_no_finding(size, warns):
 def test_a_stopped_broker_that_new_ones_cannot_replace_is_named():
     text = snapshot(brokers_in("aabbcc", fenced=[1]), stock("aabbcc", [1, 3, 3] * 20))
     advice = load(text, voters=[1000]).recommend().findings[0]
-    assert advice.message.endswith("so bring back broker 1 first") and "accept" not in advice.message
+    assert advice.message.endswith("In any case, broker 1 must be running") and "accept" not in advice.message
 
 
 def test_three_replicas_are_never_blamed():

@@ -4,10 +4,11 @@ import { errorOf } from "./error.js";
 import { withFields } from "./fields.js";
 import { partitionersOf } from "./partitioner.js";
 import { seeded } from "./seed.js";
+import { parseResult } from "./summary.js";
 
 /** An engine in a worker returns promises. */
 const mapped = (result, map) => (result instanceof Promise ? result.then(map) : map(result));
-const parsed = (text) => mapped(text, JSON.parse);
+const parsed = (text) => mapped(text, parseResult);
 
 /**
  * Builds the package's functions on those of an engine: `call(name, text, texts)`, which returns text,

@@ -4,6 +4,7 @@ import { CALLS } from "./calls.js";
 import { CLUSTER, isBytes, isMissing, withFields } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { seeded } from "./seed.js";
+import { parseResult } from "./summary.js";
 
 const SEEDED = /^(place|addPartitions|explain|generate)/;
 
@@ -48,4 +49,4 @@ export function methodRequest(name, values) {
  * @param {string} text
  */
 export const resultOf = (name, text) =>
-  CALLS[/** @type {keyof typeof CALLS} */ (name)] === "text" ? text : JSON.parse(text);
+  CALLS[/** @type {keyof typeof CALLS} */ (name)] === "text" ? text : parseResult(text);

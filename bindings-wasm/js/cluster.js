@@ -6,6 +6,7 @@ import { CLUSTER } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { Models, dueForSnapshot } from "./models.js";
 import { seeded } from "./seed.js";
+import { INSPECT, describeCluster } from "./summary.js";
 
 /** @import { Call, Engine, Source } from "./models.js" */
 
@@ -138,6 +139,10 @@ export function withClusters(api, reserve) {
     /** Makes `JSON.stringify` write a snapshot. */
     toJSON() {
       return JSON.parse(call(this, "toExactJson"));
+    }
+
+    [INSPECT]() {
+      return describeCluster(this.summary);
     }
 
     static {

@@ -379,6 +379,15 @@ pub(crate) fn count_of(noun: &str, count: impl TryInto<u64>) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
+/// `a`, `a and b`, `a, b and c`.
+pub(crate) fn joined(parts: &[String]) -> String {
+    match parts {
+        [] => String::new(),
+        [only] => only.clone(),
+        [first @ .., last] => format!("{} and {last}", first.join(", ")),
+    }
+}
+
 /// The verb that goes with a number of things.
 pub(crate) const fn are(count: usize) -> &'static str {
     if count == 1 { "is" } else { "are" }

@@ -94,11 +94,14 @@ from ._results.assigned import (
 )
 from ._results.audit import (
     Audit as Audit,
+    BusiestLeader as BusiestLeader,
     Extent as Extent,
+    FullestDirectory as FullestDirectory,
     Health as Health,
     Isolation as Isolation,
     RackSpread as RackSpread,
     SetBalance as SetBalance,
+    WorstFailure as WorstFailure,
 )
 from ._results.batches import Batch as Batch, Batches as Batches
 from ._results.blast_radius import (
@@ -135,6 +138,8 @@ from ._results.common import (
     LostReplica as LostReplica,
     NotChecked as NotChecked,
     Note as Note,
+    Overview as Overview,
+    OverviewLine as OverviewLine,
     PartitionAt as PartitionAt,
     PartitionState as PartitionState,
     PartitionToInspect as PartitionToInspect,

@@ -33,6 +33,11 @@ class Answer:
 
         return short_repr(self)
 
+    def __str__(self) -> str:
+        from ._summary import result_text
+
+        return result_text(self)
+
     def _repr_html_(self) -> str:
         from ._display import html
 

@@ -13,7 +13,9 @@ from ._dispatch import call, prepared
 if TYPE_CHECKING:
     from ._native import Placement
     from ._results.apply_step import ApplyStep
-    from ._results.audit import Audit
+    from ._results.audit import (
+        Audit,
+    )
     from ._results.batches import Batches
     from ._results.blast_radius import (
         BlastRadius,

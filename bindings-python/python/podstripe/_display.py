@@ -29,7 +29,9 @@ def html(result: Any) -> str:
     values = dict(_fields(result))
     lists = [name for name in TABLES if _is_list(values.get(name)) and len(values[name])]
     tables = [_table(name, values[name]) for name in lists if is_dataclass(values[name][:1][0])]
-    return _page(short_repr(result), *tables[:2])
+    overview = values.get("overview")
+    summary = "" if overview is None else f"<pre>{escape(overview.text)}</pre>"
+    return _page(short_repr(result), summary, *tables[:2])
 
 
 def placement_repr(placed: _native.Placement) -> str:

@@ -11,7 +11,9 @@ from ._loaded import Loaded
 
 if TYPE_CHECKING:
     from ._native import Placement
-    from ._results.audit import Audit
+    from ._results.audit import (
+        Audit,
+    )
     from ._results.batches import Batches
     from ._results.blast_radius import (
         BlastRadius,

@@ -6,6 +6,7 @@ import { loadRequest, methodRequest, resultOf } from "../cluster-calls.js";
 import { CLUSTER } from "../fields.js";
 import { METHODS } from "../methods.js";
 import { dueForSnapshot } from "../models.js";
+import { INSPECT, describeCluster } from "../summary.js";
 import { takeSignal } from "./signal.js";
 
 /** @import { Call, Source } from "../models.js" */
@@ -92,6 +93,10 @@ export function clustersOf(post) {
         list.catch(() => topics.delete(source));
       }
       return topics.get(source);
+    }
+
+    [INSPECT]() {
+      return describeCluster(this.summary);
     }
 
     toJSON() {

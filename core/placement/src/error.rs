@@ -143,29 +143,28 @@ impl fmt::Display for Error {
                  most one isolated pod. Please review your canary specification.",
                 listed(pods.iter().map(|pod| brief(pod)))
             ),
+            Self::Unplaceable { cause, rule: MatchedRule::NoneCounts, .. } => cause.fmt(to),
+            // Kafka's sentences count the brokers of the whole cluster, which would mislead under a rule.
             Self::Unplaceable { cause, partition, eligible, rule } => {
                 let brokers = if *eligible == 1 { "broker" } else { "brokers" };
                 match rule {
-                    MatchedRule::NoneCounts => return cause.fmt(to),
-                    MatchedRule::Unmatched => {
-                        write!(to, "partition {partition} (no rule, {eligible} eligible {brokers}): ")?;
-                    }
-                    MatchedRule::Pod(pod) => {
-                        let pod = brief(pod);
-                        write!(to, "partition {partition} (pod {pod}, {eligible} eligible {brokers}): ")?;
-                    }
+                    MatchedRule::Pod(pod) => write!(to, "pod {} has {eligible} {brokers}", brief(pod))?,
+                    _ => write!(to, "the rules leave {eligible} {brokers} outside their pods")?,
                 }
-                cause.fmt(to)?;
-                // Kafka's sentence alone would suggest that no other broker is registered.
-                if let PlacerError::TooFewBrokers { .. } = cause {
-                    write!(
-                        to,
-                        " That counts only the eligible brokers, which are too few for a replication factor of {}; \
-                         lower it, or add brokers there",
-                        cause.numbers().0.unwrap_or(0)
-                    )?;
+                match cause {
+                    PlacerError::TooFewBrokers { .. } | PlacerError::ClassicTooFewBrokers { .. } => {
+                        let factor = cause.numbers().0.unwrap_or(0);
+                        write!(
+                            to,
+                            ", and replication factor {factor} needs {factor} for partition {partition}; lower the \
+                             factor, or add brokers there"
+                        )
+                    }
+                    PlacerError::AllFenced { .. } => {
+                        write!(to, ", but none is running, so partition {partition} would have no leader")
+                    }
+                    _ => write!(to, " for partition {partition}. {cause}"),
                 }
-                Ok(())
             }
             Self::Internal(what) => write!(to, "a bug in podstripe, please report it: {what}"),
         }

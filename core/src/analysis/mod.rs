@@ -13,6 +13,7 @@ pub mod impact;
 mod input_findings;
 mod kafka_version;
 mod other_changes;
+mod overview;
 mod partitions;
 mod plan_checks;
 mod pod_dependency;
@@ -34,8 +35,10 @@ pub use crate::deprecated::reports::{BlastOptions, blast_radius, preflight, roll
 pub(crate) use crate::state::Sizes;
 pub use crate::state::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub use crate::state::{Group, GroupType};
+pub use audit::failures::WorstFailure;
 pub use audit::health::Health;
 pub use audit::isolation::Isolation;
+pub use audit::leaders::BusiestLeader;
 pub(crate) use audit::relief::Relief;
 pub(crate) use audit::report::audit_with;
 pub use audit::report::{Audit, AuditOptions, RackSpread, audit};
@@ -71,6 +74,9 @@ pub use hashes::report::{GroupHash, TopicHash, TopicHashes, topic_hashes};
 pub(crate) use input_findings::InputFindings;
 pub use kafka_version::KafkaVersion;
 pub use other_changes::OtherChanges;
+pub(crate) use overview::summary::Problems;
+pub use overview::summary::{Overview, OverviewLine};
+pub(crate) use overview::units::{duration_text, percent_tenths, ratio_text, size_text};
 pub(crate) use partitions::blocked_writes::blocked_writes;
 pub(crate) use partitions::checks::{VACUOUS, ignored_rules};
 pub use partitions::condition::{Condition, PartitionHealth, lagging};
@@ -93,6 +99,7 @@ pub(crate) use plan_checks::diff::{diff_totals, diff_with_recreated};
 pub(crate) use plan_checks::directory_moves::DirectoryMoves;
 pub use plan_checks::directory_moves::{DirectoryCost, DirectoryMove, DirectoryPeak};
 pub(crate) use plan_checks::origin::{RECREATED, other_cluster, other_rule, staleness};
+pub(crate) use plan_checks::overview::{PlanEffect, plan_totals};
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
@@ -119,7 +126,7 @@ pub(crate) use rollout::{Safeguards, canary_brokers};
 pub use share::Share;
 pub(crate) use special_topics::{is_shared, protected_topic};
 pub(crate) use storage::hollow::{ShortReplica, hollow_in_plan, hollow_replicas, relied_on};
-pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
+pub use storage::{capacity::DiskLimits, current_use::FullestDirectory, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     current_use::{CurrentUse, failed_directories},
     ledger::{Ledger, Transfer},

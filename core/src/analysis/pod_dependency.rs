@@ -156,15 +156,19 @@ fn worse_outages(
     let mut worse = (pods.names.iter().zip(grows).zip(before.into_iter().zip(after)))
         .filter(|((_, grows), (before, after))| **grows && after.exceeds(*before));
     let describe = |((name, _), (before, after)): ((&&str, &bool), (Outage, Outage))| {
-        format!(
-            "if pod {} fails, {} would be offline ({} now) and {} below min.insync.replicas, offline ones included \
-             ({} now)",
-            brief(name),
-            count_of("partition", after.offline),
-            before.offline,
-            after.below_min_isr,
-            before.below_min_isr
-        )
+        let mut effects = Vec::new();
+        if after.offline != before.offline {
+            effects.push(format!(
+                "take {} offline instead of {}",
+                count_of("partition", after.offline),
+                before.offline
+            ));
+        }
+        if after.below_min_isr != before.below_min_isr {
+            let partitions = count_of("partition", after.below_min_isr);
+            effects.push(format!("stop the writes of {partitions} instead of {}", before.below_min_isr));
+        }
+        format!("a failure of pod {} would then {}", brief(name), effects.join(", and "))
     };
     let mut sentences: Vec<_> = worse.by_ref().take(MAX_DESCRIBED).map(describe).collect();
     if let rest @ 1.. = worse.count() {

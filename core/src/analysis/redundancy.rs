@@ -77,6 +77,29 @@ pub(super) fn reduced_redundancy(
     }))
 }
 
+/// Counts the partitions that the failure of one rack could stop after a plan, and not before it.
+pub(super) fn added_rack_outage(
+    plan: &[Row<'_>],
+    judge: &Judge<'_>,
+    topics: &Topics<'_>,
+    default_min_isr: Option<u32>,
+) -> Outage {
+    let mut added = Outage::default();
+    for row in plan.iter().filter(|_| judge.knows_racks()) {
+        let Some((topic, now)) = located(topics, row) else { continue };
+        let current = now.target();
+        // The rack of a broker that is gone is not known, so there is nothing to compare with.
+        let is_located =
+            judge.located(&current).iter().filter(|id| judge.broker(**id).is_some()).count() == current.len();
+        if is_located && !has_same_racks(judge, &current, row.replicas) {
+            let min_isr = min_isr(topic, default_min_isr);
+            let [before, after] = [&*current, row.replicas].map(|ids| Redundancy::of(judge, ids, min_isr));
+            added += after.outage.beyond(before.outage);
+        }
+    }
+    added
+}
+
 /// Returns whether two replica lists have the same number of replicas in each rack.
 pub(super) fn has_same_racks(judge: &Judge<'_>, left: &[BrokerId], right: &[BrokerId]) -> bool {
     let rack = |id: &BrokerId| judge.rack_number(*id);

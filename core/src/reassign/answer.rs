@@ -4,7 +4,9 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{BrokerChange, BrokerDisk, Cause, Counts, DiffSummary, Finding, NotChecked, Verdict},
+    analysis::{
+        BrokerChange, BrokerDisk, Cause, Counts, DiffSummary, Finding, NotChecked, Overview, Verdict,
+    },
     cluster::BrokerId,
     state::{PlacementDetails, Plan, PlanGoal},
     value::{Decimal, Note},
@@ -76,6 +78,8 @@ pub struct Reassigned {
     /// with the whole result, so pass that to `after`, `validate` and `savePlan`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub goal: Option<PlanGoal>,
+    /// What the plan changes, costs and risks, in words.
+    pub overview: Overview,
 }
 
 impl Reassigned {

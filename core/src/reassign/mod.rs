@@ -61,6 +61,7 @@ mod leaders;
 mod level;
 mod load;
 mod obstacles;
+mod overview;
 mod planner;
 mod podless;
 mod pools;

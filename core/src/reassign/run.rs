@@ -202,8 +202,8 @@ fn shorter_plan(rebalanced: &Rebalanced) -> Option<Finding> {
         "the bytes are as even as moves can make them, so this plan only evens out topics and counts".into()
     } else {
         format!(
-            "{short} of the {all} moves even out the bytes, and the others topics and counts. Set bytesOnly \
-             (--bytes-only) to plan only those"
+            "{short} of the {all} moves even out the bytes; the others only even out topics and replica counts. Set \
+             bytesOnly (--bytes-only) to plan only those {short}"
         )
     };
     (all > 0 && 2 * short <= all).then(|| Finding::new(FindingCode::ShorterPlan, Severity::Info, message))

@@ -32,6 +32,7 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     Batch: bytes seconds;
     BrokerDisk: bytesBefore bytesAfter capacity % percentBefore percentPeak percentAfter;
     BrokerTime: seconds;
+    BusiestLeader: bytes % percentOfMean;
     BytesReach: total anyReplica leader allReplicas belowMinIsr;
     ChoiceOutcome: bytesMoved;
     CopiedBytes: fullLocal lastTiered saved;
@@ -44,8 +45,10 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     DiskOver: extra usable;
     FollowerStart: savedBytes;
     FoundLog: size;
+    FullestDirectory: % percent;
     FullestDisk: % percent;
     MoveProgress: bytesLeft;
+    OverviewLine: bytes;
     PartitionMove: bytes;
     PlacedTopic: partitionBytes;
     PlanTime: seconds;

@@ -220,6 +220,7 @@ fn beyond(answer: &mut Value) -> Vec<Value> {
         "directoryMoves",
         "notChecked",
         "notes",
+        "overview",
     ] {
         take(answer, name);
     }

@@ -143,7 +143,12 @@ fn an_error_names_the_first_partition_of_the_group_and_the_pod() {
     let error = api::place(&request).unwrap_err();
     assert_eq!(error.code(), ErrorCode::InvalidReplicationFactor);
     assert_eq!(error.field(), Some("topics[0].replicationFactor"));
-    assert!(error.message().contains("partition 9 (pod canary, 2 eligible brokers): "), "{error}");
+    assert!(
+        error
+            .message()
+            .contains("pod canary has 2 brokers, and replication factor 3 needs 3 for partition 9"),
+        "{error}"
+    );
     let controller = api::place(&PlaceRequest { spread: Spread::Controller, ..request }).unwrap_err();
     assert_eq!(error.to_json(), controller.to_json());
 }

@@ -24,6 +24,7 @@ const COMMON = [
   "package.json",
   "partitioner.js",
   "seed.js",
+  "summary.js",
 ];
 const ENTRIES = ["index.js", "inline.js", "node.js", "packed.js", "public.js", "slim.js", "workerd.js"];
 const PLACE = [...ENTRIES, "index.d.ts", "placer.js", "podstripe_place.js", "podstripe_place_bg.wasm"];

@@ -14,6 +14,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     PartitionAt,
 )
 from .enums import (
@@ -68,6 +69,8 @@ class Impact(Answer):
     """The root causes of the findings that `validate` also reports, most harmful first."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
+    overview: Overview = NOT_SET
+    """The costs in words."""
 
 
 @with_added_fields

@@ -16,6 +16,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     Plan,
 )
 from .enums import (
@@ -63,6 +64,8 @@ class Reassigned(WithPlan, Answer):
     goal: PlanGoal | None = None
     """The brokers or the replication factor that were asked for, or `None` if the planner takes neither. It travels
     only with the whole result, so pass that to `after`, `validate` and `save_plan`."""
+    overview: Overview = NOT_SET
+    """What the plan changes, costs and risks, in words."""
 
 
 @with_added_fields

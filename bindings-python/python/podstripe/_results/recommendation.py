@@ -11,6 +11,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     Share,
 )
 from .enums import (
@@ -51,6 +52,8 @@ class Recommendation(Answer):
     current: RecommendedChoice | None = NOT_SET
     """The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and
     meet the request's constraints. Otherwise their findings say why they do not work."""
+    overview: Overview = NOT_SET
+    """The overview of the first choice, or why there is none."""
 
 
 @with_added_fields
@@ -127,7 +130,9 @@ class RecommendedChoice:
     score: int | None = NOT_SET
     """The sum of its costs in points, where lower is better. `None` for the current pod and the closest choice."""
     drawback: str | None = NOT_SET
-    """Why it ranks behind the first choice, with the deciding figure. `None` for that one, and beside a current pod."""
+    """The main reason why it ranks behind the first choice. `None` for that one, and beside a current pod."""
+    overview: Overview = NOT_SET
+    """Its benefit, cost and findings in words."""
 
 
 @with_added_fields

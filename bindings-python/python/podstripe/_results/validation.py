@@ -7,12 +7,14 @@ from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
+    BrokerChange,
     BrokerDisk,
     BrokerLoad,
     Cause,
     Finding,
     NotChecked,
     Note,
+    Overview,
 )
 from .enums import (
     Verdict,
@@ -41,3 +43,7 @@ class Validation(Answer):
     """Notes about the inputs."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
+    brokers: Rows[BrokerChange] = NOT_SET
+    """The load on each broker across all topics, before and after the plan. Empty without the current assignment."""
+    overview: Overview = NOT_SET
+    """The verdict, and what the plan changes and costs, in words."""

@@ -1,8 +1,11 @@
-//! Audits a cluster: health, isolation, rack spread and balance.
+//! Audits a cluster: health, isolation, rack spread, balance, and what a failure would stop.
 
 pub(super) mod broker_tally;
+pub(super) mod failures;
 pub(super) mod health;
 pub(super) mod isolation;
+pub(super) mod leaders;
+mod overview;
 pub(super) mod relief;
 pub(super) mod report;
 mod skews;

@@ -117,7 +117,7 @@ impl Relief<'_> {
     }
 
     /// Returns whether a partition is healthy, and every planner may change it.
-    fn is_free(&self, topic: &TopicState, now: &PartitionState) -> bool {
+    pub(super) fn is_free(&self, topic: &TopicState, now: &PartitionState) -> bool {
         !topic.marked_for_deletion
             && !now.is_moving()
             && now.observers.is_empty()

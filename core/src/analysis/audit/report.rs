@@ -16,17 +16,20 @@ use serde::Serialize;
 
 use super::{
     broker_tally::{Host, Hosts},
+    failures::{Failures, WorstFailure},
     health::HealthCount,
     isolation::Isolation,
+    leaders::{BusiestLeader, Leadership},
     relief::Relief,
     skews,
     throttles::leftover_throttle,
-    weak_spots::{idle_pods, overflowing},
+    weak_spots::{idle_pods, overflowing, unreplicated},
 };
 use crate::{
     analysis::{
-        BrokerLoad, Cause, Condition, Counts, DiskLimits, Feasibility, Finding, FindingCode, Health, Judge,
-        KafkaVersion, Ledger, NotChecked, SetBalance, Severity, Sizes, Verdict,
+        BrokerDisk, BrokerLoad, Cause, Condition, Counts, DiskLimits, Feasibility, Finding, FindingCode,
+        FullestDirectory, Health, Judge, KafkaVersion, Ledger, NotChecked, Overview, SetBalance, Severity,
+        Sizes, Verdict,
         balance::SetCount,
         by_name, causes,
         causes::remedy::Aims,
@@ -115,6 +118,18 @@ pub struct Audit {
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The health check in words: availability, disks, leaders, failures and isolation.
+    pub overview: Overview,
+    /// The fullest log directory among those of known capacity, or `None` if there is none.
+    pub fullest_disk: Option<FullestDirectory>,
+    /// The broker that leads the most, or `None` if no live broker leads a partition.
+    pub busiest_leader: Option<BusiestLeader>,
+    /// The worst failure of one more broker.
+    pub worst_broker_failure: WorstFailure,
+    /// The worst failure of one rack, or `None` if racks are unknown or ignored.
+    pub worst_rack_failure: Option<WorstFailure>,
+    /// The data and disk use of each broker that reported its log directories.
+    pub disks: Vec<BrokerDisk>,
 }
 
 /// Audits a cluster.
@@ -122,10 +137,12 @@ pub struct Audit {
 /// # Errors
 /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
-    audit_with(state, judge, options, (None, &DiskLimits::default()))
+    let mut audit = audit_with(state, judge, options, (None, &DiskLimits::default()))?;
+    audit.summarize();
+    Ok(audit)
 }
 
-/// Like [`audit`], with the log directories and their capacities.
+/// Like [`audit`], with the log directories and their capacities, and without the overview.
 pub(crate) fn audit_with(
     state: &ClusterState,
     judge: &Judge<'_>,
@@ -134,12 +151,13 @@ pub(crate) fn audit_with(
 ) -> Result<Audit, Error> {
     let mut audit = Audit { findings: failed_directories(sizes).into_iter().collect(), ..Audit::default() };
     let mut walk = Walk::new(judge, &mut audit);
-    for topic in by_name(&state.topics) {
-        walk.topic(topic, options)?;
-    }
     let sizes = sizes.unwrap_or(&NO_SIZES);
+    for topic in by_name(&state.topics) {
+        walk.topic(topic, options, sizes)?;
+    }
     let ledger = &Ledger::new(&ClusterState::default(), sizes, disks);
     let aims = walk.end(options, Relief { judge, current: state, sizes, ledger });
+    audit.disks = ledger.rows();
     if audit.health.moving > 0 {
         audit.findings.extend(overflowing(judge, &Ledger::new(state, sizes, disks)));
     }
@@ -159,6 +177,8 @@ struct Walk<'a> {
     /// The replicas in each set, of the topics that are not exempt.
     ruled_replicas: Vec<u64>,
     health: HealthCount,
+    failures: Failures<'a>,
+    leadership: Leadership<'a>,
     /// Whether a topic's minimum in sync is not known.
     lacks_min_isr: bool,
     /// Partitions that an election would give back to their preferred leader.
@@ -201,6 +221,8 @@ impl<'a> Walk<'a> {
             ruled_replicas: vec![0; sets.len()],
             sets,
             health: HealthCount::default(),
+            failures: Failures::new(judge),
+            leadership: Leadership::new(judge),
             lacks_min_isr: false,
             electable: 0,
             aims: Aims::default(),
@@ -208,7 +230,8 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn topic(&mut self, topic: &'a TopicState, options: AuditOptions) -> Result<(), Error> {
+    fn topic(&mut self, topic: &'a TopicState, options: AuditOptions, sizes: &Sizes) -> Result<(), Error> {
+        let sizes = sizes.of(topic);
         let known = known_min_isr(topic, options.min_isr);
         self.lacks_min_isr |= known.is_none() && !topic.partitions.is_empty();
         let min_isr = known.unwrap_or(1);
@@ -224,9 +247,11 @@ impl<'a> Walk<'a> {
                 log_dirs: None,
                 removing: 0,
             };
-            self.placement(&row, &now.removing, is_exempt)?;
+            let is_best_spread = self.placement(&row, &now.removing, is_exempt)?;
             let condition = self.health(&row, now, min_isr, options.kafka_version);
             fewest = fewest.min(condition.assigned);
+            self.failures.add(now, &condition, is_best_spread);
+            self.leadership.add(now, &target, sizes);
             self.hosts.add((&topic.name, now.partition), &target, now.leader);
         }
         if min_isr > 1 && fewest <= min_isr as usize {
@@ -234,7 +259,11 @@ impl<'a> Walk<'a> {
             self.out.findings.push(needs_all_replicas(&topic.name, min_isr, fewest));
         }
         if topic.partitions.iter().any(|now| now.target_count() == 1) {
-            self.out.findings.extend(single_replica(&topic.name, Some(topic), self.judge));
+            let shared = single_replica(&topic.name, Some(topic), self.judge);
+            // With a higher min ISR, the topic already has the finding above.
+            self.out
+                .findings
+                .extend(shared.or_else(|| unreplicated(topic, self.judge).filter(|_| min_isr <= 1)));
         }
         self.out.findings.extend(leftover_throttle(topic));
         let is_wanted = options.replication_factor.is_none_or(|wanted| factors == Factors::all(wanted));
@@ -248,7 +277,8 @@ impl<'a> Walk<'a> {
         Ok(())
     }
 
-    fn placement(&mut self, row: &Row<'_>, leaving: &[BrokerId], is_exempt: bool) -> Result<(), Error> {
+    /// Checks where a partition's replicas are. Returns whether no finding asks for more racks.
+    fn placement(&mut self, row: &Row<'_>, leaving: &[BrokerId], is_exempt: bool) -> Result<bool, Error> {
         let (judge, out) = (self.judge, &mut *self.out);
         let set = judge.set_for(row.topic, row.partition)?;
         let inside = self.sets.get_mut(set).is_some_and(|set| set.add(row.replicas));
@@ -272,13 +302,14 @@ impl<'a> Walk<'a> {
                 leaving,
             );
         }
+        let is_narrow = judge.knows_racks() && about.narrow(judge, set);
         if judge.knows_racks() {
             out.racks.partitions += 1;
-            *out.racks.narrow.get_or_insert_default() += u64::from(about.narrow(judge, set));
+            *out.racks.narrow.get_or_insert_default() += u64::from(is_narrow);
         }
         out.isolation.partitions.part += u64::from(judge.confines(set));
         out.isolation.partitions.whole += 1;
-        Ok(())
+        Ok(!is_narrow && (!judge.confines(set) || judge.set_narrow(set, row.replicas.len()).is_none()))
     }
 
     fn health(
@@ -335,6 +366,9 @@ impl<'a> Walk<'a> {
         if self.out.isolation.violations == 0 {
             self.out.findings.extend(idle_pods(self.judge, &self.ruled_replicas));
         }
+        self.out.busiest_leader = self.leadership.busiest();
+        self.out.worst_broker_failure = self.failures.worst_broker();
+        self.out.worst_rack_failure = self.failures.worst_rack();
         let Audit { findings, load, balance, health, isolation, .. } = &mut *self.out;
         *health = self.health.health();
         let has_rules = !self.judge.eligibility().active_rules().is_empty();
@@ -356,6 +390,11 @@ impl<'a> Walk<'a> {
         let is_uneven = self.sets.iter().any(|count| count.is_uneven(self.judge));
         findings.extend(skews::joined_without_pod(joined, is_uneven));
         skews::check(cluster, &self.sets, isolation.violations == 0, findings, &mut self.aims);
+        // Uneven counts already have the same remedy, and isolation would change the leaders anyway.
+        if !self.aims.can_balance_leaders && isolation.violations == 0 {
+            findings.extend(self.leadership.hot_leader(cluster));
+        }
+        findings.extend(self.failures.rack_dependency());
         balance.extend(self.sets.iter().zip(sets).map(|(count, set)| count.balance(set)));
         if self.electable > 0 {
             let message = format!(

@@ -99,10 +99,8 @@ impl Relief<'_> {
         {
             return None;
         }
-        let percent = Share::of_wide(disk.used, disk.share).part / 10_000;
-        let message = format!(
-            "broker {broker} is at {percent}% of the share of the data that its disk and rack call for"
-        );
+        let surplus = Share::of_wide(disk.used - disk.share, disk.share).part / 10_000;
+        let message = format!("broker {broker} holds {surplus}% more data than an even share");
         Some(Finding::new(FindingCode::DiskSkew, Severity::Info, message).with_brokers([broker].into()))
     }
 

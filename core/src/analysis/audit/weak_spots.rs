@@ -6,6 +6,7 @@ use crate::{
     analysis::{Finding, FindingCode, Judge, Ledger, Severity, Share},
     cluster::BrokerId,
     error::named,
+    state::TopicState,
     value::brief,
 };
 
@@ -19,6 +20,15 @@ pub(super) fn overflowing(judge: &Judge<'_>, ledger: &Ledger) -> Option<Finding>
     let message = format!("the copies in progress do not fit on {}; cancel them, or free space", named(&ids));
     (!ids.is_empty())
         .then(|| Finding::new(FindingCode::DiskNearlyFull, Severity::Warning, message).with_brokers(ids))
+}
+
+/// Reports a topic that has partitions with one replica, if the cluster has a broker for another.
+pub(super) fn unreplicated(topic: &TopicState, judge: &Judge<'_>) -> Option<Finding> {
+    let name = &topic.name;
+    let message =
+        format!("{name}: the replication factor is 1, so a partition is offline while its broker is down");
+    (judge.index().ids().len() > 1 && !topic.marked_for_deletion)
+        .then(|| Finding::new(FindingCode::UnreplicatedTopic, Severity::Info, message).with_topic(name))
 }
 
 /// Reports the pods with too few replicas to test a build. `replicas` has the count of each eligible set.

@@ -33,13 +33,13 @@ use core::cmp::Reverse;
 use serde::Serialize;
 
 use super::{
-    messages::{advice, several},
+    messages::{START_OR_ELECT, START_OR_LOSE, advice, several},
     remedy::{Aims, Remedy, remedy},
 };
 use crate::{
     analysis::{Finding, FindingCode, Judge, Severity},
     cluster::BrokerId,
-    error::{are, count_of, named},
+    error::{are, count_of, joined, named},
     sorting::OrderBy as _,
 };
 
@@ -91,8 +91,12 @@ impl Cause {
         }
         self.remedy = None;
         self.advice = match self.code {
+            _ if self.findings.contains_key(&FindingCode::OfflinePartition) => self.advice,
             FindingCode::BrokerFenced | FindingCode::BrokerNotRegistered => Some("start the broker"),
-            FindingCode::DirectoryNearlyFull => Some("add brokers or disk space, or delete data"),
+            FindingCode::UnreplicatedTopic => self.advice,
+            FindingCode::DirectoryNearlyFull | FindingCode::DiskUseHigh => {
+                Some("add brokers or disk space, or delete data")
+            }
             _ => None,
         };
     }
@@ -231,6 +235,8 @@ struct Group<'f> {
     partitions: Partitions<'f>,
     /// The partitions of each of the troubles.
     troubled: [Partitions<'f>; TROUBLES.len()],
+    /// Whether an offline partition has a replica on a running broker.
+    has_stale_replica: bool,
 }
 
 impl<'f> Group<'f> {
@@ -245,6 +251,7 @@ impl<'f> Group<'f> {
             topics: BTreeSet::new(),
             partitions: Partitions::default(),
             troubled: Default::default(),
+            has_stale_replica: false,
         }
     }
 
@@ -265,6 +272,16 @@ impl<'f> Group<'f> {
         self.count += 1;
         *self.codes.entry(finding.code).or_default() += 1;
         let is_of_brokers = self.state().is_some();
+        self.has_stale_replica |= finding.code == FindingCode::OfflinePartition
+            && finding.brokers.iter().any(|id| State::of(judge, *id).is_none());
+        // A replica that lags on a running broker does not make that broker one of those that are down.
+        let is_about_down = judge.is_some()
+            && matches!(
+                self.code,
+                FindingCode::BrokerNotRegistered
+                    | FindingCode::BrokerFenced
+                    | FindingCode::BrokerShuttingDown
+            );
         if is_of_brokers
             || matches!(
                 self.code,
@@ -276,7 +293,7 @@ impl<'f> Group<'f> {
         {
             let at_fault = |id: &&BrokerId| {
                 let state = State::of(judge, **id).filter(|_| is_of_brokers);
-                state.is_none_or(|state| state.code() == self.code)
+                state.map_or(!is_about_down, |state| state.code() == self.code)
                     && (self.code != FindingCode::LogDirectoryFailed || self.first.brokers.contains(id))
             };
             for id in finding.brokers.iter().filter(at_fault) {
@@ -305,12 +322,27 @@ impl<'f> Group<'f> {
             message: self.message(&brokers),
             topics: self.topics.len() as u64,
             partitions: self.partitions.count,
-            advice: advice(self.code),
+            advice: self.advice(aims.is_some()),
             remedy: aims.and_then(|aims| remedy(self.code, &self.codes, &brokers, &self.topics, aims)),
             remedy_proven: None,
             brokers,
             findings: self.codes,
         }
+    }
+
+    /// Returns the suggested fix. An audit is about the cluster as it is, and every other check about a change.
+    fn advice(&self, is_audit: bool) -> Option<&'static str> {
+        let is_down = matches!(self.code, FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced);
+        if is_down && self.codes.contains_key(&FindingCode::OfflinePartition) {
+            return Some(if self.has_stale_replica { START_OR_ELECT } else { START_OR_LOSE });
+        }
+        if !is_audit && self.code == FindingCode::RacksNarrow {
+            return Some("use brokers in more racks, and add some first if necessary");
+        }
+        if !is_audit && is_down {
+            return Some("start the broker, or use another one in the plan");
+        }
+        advice(self.code)
     }
 
     fn message(&self, brokers: &[BrokerId]) -> String {
@@ -339,10 +371,6 @@ impl<'f> Group<'f> {
                 _ => format!("{count} {what}"),
             })
             .collect();
-        match parts.as_slice() {
-            [] => message,
-            [only] => format!("{message}: {only}"),
-            [first @ .., last] => format!("{message}: {} and {last}", first.join(", ")),
-        }
+        if parts.is_empty() { message } else { format!("{message}: {}", joined(&parts)) }
     }
 }

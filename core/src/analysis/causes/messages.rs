@@ -9,7 +9,7 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::RuleIgnored => ("rule", "are ignored, as no broker declares their pods"),
         FindingCode::DuplicateReplica => ("partition", "have several replicas on one broker"),
         FindingCode::IsolationBroken => ("partition", "break the isolation rules"),
-        FindingCode::RacksNarrow => ("partition", "could be spread better over racks"),
+        FindingCode::RacksNarrow => ("partition", "have their replicas in too few racks"),
         FindingCode::ReassignmentInFlight => ("partition", "are being reassigned"),
         FindingCode::ReassignmentStuck => ("partition", "are in a reassignment that cannot finish"),
         FindingCode::OfflinePartition => ("partition", "are offline, though no broker is known to be down"),
@@ -55,6 +55,10 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::MoveUnsafe => ("partition", "would fall below min.insync.replicas"),
         FindingCode::ThrottleLeftBehind => ("topic", "have throttled replicas but no reassignment"),
         FindingCode::SingleReplica => ("topic", "that many clients depend on have only one replica"),
+        FindingCode::UnreplicatedTopic => (
+            "topic",
+            "have only one replica, so a restart takes partitions offline and a lost disk loses data",
+        ),
         FindingCode::UnderusedBroker => ("pod", "have brokers that hold almost nothing"),
         FindingCode::PodIdle => ("pod", "have too few replicas to test a build"),
         FindingCode::NoOp => ("partition", "in the plan are unchanged"),
@@ -83,6 +87,14 @@ pub(crate) fn with_advice(mut finding: Finding) -> Finding {
     finding
 }
 
+/// The way out if a partition's last in-sync broker is down, and a replica that is behind is running.
+pub(crate) const START_OR_ELECT: &str = "start the broker. If it is gone for good, the last resort for each offline \
+     partition is an unclean leader election, which loses acknowledged records (kafka-leader-election.sh \
+     --election-type unclean --topic NAME --partition N). Then drain the broker";
+/// The same if no replica of an offline partition is running.
+pub(crate) const START_OR_LOSE: &str =
+    "start the broker. The offline partitions have no running replica, so their data is lost without it";
+
 /// Returns the suggested fix for a cause.
 pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
     Some(match code {
@@ -103,11 +115,16 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::RacksNarrow => "move replicas to racks that their partitions do not use yet",
         FindingCode::ReassignmentStuck => "cancel the reassignment with kafka-reassign-partitions --cancel",
         FindingCode::LogDirectoryFailed => "repair or replace the disk, and then restart the broker",
-        FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica => "raise the replication factor",
+        FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica | FindingCode::UnreplicatedTopic => {
+            "raise the replication factor"
+        }
         FindingCode::ReplicationFactor => "use the same replication factor for all partitions",
         FindingCode::PodlessBroker => "set the pod of the broker",
         FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
-        FindingCode::LeaderSkew => "reorder replicas to balance preferred leaders",
+        FindingCode::LeaderSkew | FindingCode::HotLeader => "reorder replicas to balance preferred leaders",
+        FindingCode::RackDependency => {
+            "add brokers in another rack, and then move replicas to them with fill"
+        }
         FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
         FindingCode::LeadersNotPreferred => "elect the preferred leaders",
         FindingCode::MoveBlocksWrites => {
@@ -120,7 +137,7 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
-        FindingCode::DirectoryNearlyFull | FindingCode::DiskSkew => {
+        FindingCode::DirectoryNearlyFull | FindingCode::DiskSkew | FindingCode::DiskUseHigh => {
             "move replicas to brokers that have more room"
         }
         FindingCode::UnderusedBroker => "move replicas there, unless you are removing brokers",
@@ -130,7 +147,7 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::PlacementConstraint => {
             "check the new replicas against the constraints, or leave the topic out"
         }
-        FindingCode::RedundancyReduced => "give every pod brokers in each rack",
+        FindingCode::RedundancyReduced => "keep brokers in each rack, and in each pod if there are pods",
         FindingCode::SharedTopicIsolated => "exempt the topic from the rule",
         FindingCode::DirectoriesUnknown => "provide the output of kafka-log-dirs",
         FindingCode::PlanChangesNothing => "check that this is the proposed plan",

@@ -9,8 +9,8 @@ use serde::Serialize;
 
 use crate::{analysis::FindingCode, cluster::BrokerId, state::is_internal};
 
-/// Topics that are named in a remedy. It has to fit a command line that a person reads.
-const MOST_TOPICS: usize = 20;
+/// The most topics that a remedy names. It has to fit a command line.
+const MOST_TOPICS: usize = 1000;
 /// Kafka's default replication factor for its internal topics.
 const USUAL_FACTOR: u64 = 3;
 
@@ -81,12 +81,13 @@ impl FindingCode {
             Self::BrokerNotRegistered | Self::BrokerFenced => "drain",
             Self::DuplicateReplica | Self::RacksNarrow => "fix",
             Self::IsolationBroken => "isolate",
-            Self::ReplicationFactor | Self::MinIsrNeedsAllReplicas | Self::SingleReplica => {
-                "changeReplicationFactor"
-            }
+            Self::ReplicationFactor
+            | Self::MinIsrNeedsAllReplicas
+            | Self::SingleReplica
+            | Self::UnreplicatedTopic => "changeReplicationFactor",
             Self::ReplicaSkew | Self::UnderusedBroker => "fill",
-            Self::DirectoryNearlyFull | Self::DiskSkew => "rebalance",
-            Self::LeaderSkew => "balanceLeaders",
+            Self::DirectoryNearlyFull | Self::DiskSkew | Self::DiskUseHigh => "rebalance",
+            Self::LeaderSkew | Self::HotLeader => "balanceLeaders",
             Self::LeadersNotPreferred => "elect",
             _ => return None,
         })
@@ -113,11 +114,11 @@ pub(crate) fn remedy(
         FindingCode::ReplicationFactor => {
             Some(Remedy { replication_factor: Some(aims.replication_factor?), internal_topics, ..call })
         }
-        FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica => {
-            let factor = if cause == FindingCode::SingleReplica {
-                USUAL_FACTOR.min(aims.brokers)
-            } else {
+        FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica | FindingCode::UnreplicatedTopic => {
+            let factor = if cause == FindingCode::MinIsrNeedsAllReplicas {
                 aims.highest_min_isr + 1
+            } else {
+                USUAL_FACTOR.min(aims.brokers)
             };
             (topics.len() <= MOST_TOPICS && factor <= aims.brokers).then(|| Remedy {
                 replication_factor: Some(factor),

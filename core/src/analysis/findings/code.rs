@@ -55,6 +55,8 @@ codes! {
         DiskPeak = "DISK_PEAK",
         /// A broker holds over a quarter more data than its disk and its rack call for, and a rebalance would help.
         DiskSkew = "DISK_SKEW",
+        /// A disk is within 10 percentage points of the limit, so over 80% full by default.
+        DiskUseHigh = "DISK_USE_HIGH",
         /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` and `generate` warn if the plan was not made to use it.
         DrainedBroker = "DRAINED_BROKER",
         /// A broker that is being emptied keeps replicas. It is an info in an audit, and if a limit has cut the plan short.
@@ -77,6 +79,8 @@ codes! {
         GoalNotRecorded = "GOAL_NOT_RECORDED",
         /// Kafka would reject a new order of some replica lists, so a deployment cannot take their leadership from a bad build.
         HandBackUnavailable = "HAND_BACK_UNAVAILABLE",
+        /// A broker is the preferred leader of at least 1.5 times the mean of the bytes, and reordering replicas would help.
+        HotLeader = "HOT_LEADER",
         /// Partitions of internal topics do not meet the goal, and the plan skips them.
         InternalTopics = "INTERNAL_TOPICS",
         /// Partitions of internal topics, and therefore their coordinators, are confined to a pod.
@@ -195,6 +199,8 @@ codes! {
         RacksUnbalanced = "RACKS_UNBALANCED",
         /// The racks of some or all brokers are unknown, so rack spread cannot be checked.
         RacksUnknown = "RACKS_UNKNOWN",
+        /// The brokers are in too few racks for some partitions to take writes with acks=all while one rack is down.
+        RackDependency = "RACK_DEPENDENCY",
         /// A partition is being reassigned.
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
         /// Partitions are in a reassignment that cannot finish.
@@ -263,6 +269,8 @@ codes! {
         UnknownPartition = "UNKNOWN_PARTITION",
         /// No broker declares the pod of a rule.
         UnknownPod = "UNKNOWN_POD",
+        /// A topic has partitions with one replica, which are offline while their broker is down.
+        UnreplicatedTopic = "UNREPLICATED_TOPIC",
         /// Every broker is in an isolated pod, so partitions without a rule may use any broker.
         VacuousIsolation = "VACUOUS_ISOLATION",
         /// The plan or journal belongs to another cluster.
@@ -352,6 +360,10 @@ impl FindingCode {
             | Self::BrokerNotCordoned
             | Self::DemotedBroker
             | Self::DiskSkew
+            | Self::DiskUseHigh
+            | Self::HotLeader
+            | Self::RackDependency
+            | Self::UnreplicatedTopic
             | Self::EmptyBrokerFilled
             | Self::GoalNotRecorded
             | Self::ExposureBelowIntended

@@ -14,3 +14,14 @@ pub enum Severity {
     /// Rejected by Kafka, or in violation of a rule.
     Error,
 }
+
+impl Severity {
+    /// Returns the name that JSON has.
+    pub(crate) const fn word(self) -> &'static str {
+        match self {
+            Self::Info => "info",
+            Self::Warning => "warning",
+            Self::Error => "error",
+        }
+    }
+}

@@ -14,7 +14,9 @@ use super::{
     topic_epochs::HashChange,
 };
 use crate::{
-    analysis::{BrokerDisk, Cause, Counts, DirectoryCost, DirectoryMove, Finding, NotChecked, Verdict},
+    analysis::{
+        BrokerDisk, Cause, Counts, DirectoryCost, DirectoryMove, Finding, NotChecked, Overview, Verdict,
+    },
     value::Note,
 };
 
@@ -87,4 +89,6 @@ pub struct Impact {
     pub causes: Vec<Cause>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
+    /// The costs in words.
+    pub overview: Overview,
 }

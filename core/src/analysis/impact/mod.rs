@@ -31,6 +31,7 @@ mod group_impact;
 mod input;
 mod logs;
 mod moves;
+mod overview;
 mod partition_at;
 mod partition_log;
 mod places;

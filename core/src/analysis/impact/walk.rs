@@ -25,7 +25,8 @@ use crate::{
     analysis::with_advice,
     analysis::{
         Condition, CopyRates, Counts, DirectoryCost, DirectoryMove, DirectoryMoves, Finding, FindingCode,
-        NotChecked, Outage, Severity, TopicSizes, VACUOUS, copy_time, ignored_rules, leader_of, min_isr,
+        NotChecked, Outage, Overview, Severity, TopicSizes, VACUOUS, copy_time, ignored_rules, leader_of,
+        min_isr,
         partitions::{
             checks::{About, marked_for_deletion},
             condition::in_sync,
@@ -297,6 +298,7 @@ impl Walk<'_> {
             counts,
             findings: self.findings.into_iter().map(with_advice).collect(),
             causes: Vec::new(),
+            overview: Overview::default(),
             disks: Vec::new(),
             unfinished: self.unfinished,
             moves: self.moves,

@@ -260,7 +260,8 @@ impl Block {
             }
             BlockKind::NothingToCopyFrom => format!(
                 "the in-sync replica{} on {brokers} {are} offline, so there is nothing to copy from: the \
-                 reassignment cannot finish until one is back",
+                 reassignment cannot finish until one is back. If none returns, only an unclean leader election helps, \
+                 and it loses the records that the other replicas lack",
                 plural(self.brokers.len())
             ),
             BlockKind::NewReplicaUnavailable => {

@@ -10,6 +10,7 @@ pub(super) mod marked_brokers;
 mod new_replicas;
 pub(super) mod origin;
 pub(super) mod outcome;
+pub(super) mod overview;
 mod racks;
 pub(super) mod receivers;
 pub(super) mod review;

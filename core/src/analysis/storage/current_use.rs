@@ -2,15 +2,36 @@
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
+use serde::Serialize;
+
 use super::ledger::{BrokerDisk, COMFORTABLE_PERCENT};
 use crate::{
     analysis::{DiskLimits, Finding, FindingCode, Judge, NotChecked, Severity, Share},
     cluster::BrokerId,
-    error::listed,
+    error::{listed, named},
     sorting::OrderBy as _,
     state::{DiskCapacity, FailedLogDir, Sizes},
     value::brief,
 };
+
+/// A disk this many percentage points below the limit is worth a look.
+const MARGIN_PERCENT: u32 = 10;
+/// That disk use for the default limit.
+pub(crate) const HIGH_PERCENT: u32 = COMFORTABLE_PERCENT - MARGIN_PERCENT;
+
+/// The fullest log directory of a cluster.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct FullestDirectory {
+    /// The broker id.
+    pub broker: BrokerId,
+    /// The path of the directory.
+    pub log_dir: String,
+    /// The use of its volume in percent, including other files.
+    pub percent: String,
+}
 
 /// The use of the volume that holds a log directory, in bytes.
 #[derive(Clone, Copy, Debug)]
@@ -21,6 +42,10 @@ struct Directory<'a> {
 }
 
 impl Directory<'_> {
+    fn is_above(&self, percent: u32) -> bool {
+        self.used * 100 > self.total * i128::from(percent)
+    }
+
     fn describe(&self) -> String {
         format!("{} is {}% full", brief(self.path), Share::of_wide(self.used, self.total).percent())
     }
@@ -53,7 +78,7 @@ impl<'a> CurrentUse<'a> {
     /// directories has room, and otherwise `DIRECTORY_NEARLY_FULL`.
     pub(crate) fn findings(&self) -> impl Iterator<Item = Finding> {
         self.brokers.iter().filter_map(|(id, directories)| {
-            let is_full = |it: &&Directory<'_>| it.used * 100 > it.total * i128::from(self.limit_percent);
+            let is_full = |it: &&Directory<'_>| it.is_above(self.limit_percent);
             let (full, others): (Vec<_>, Vec<_>) = directories.iter().partition(is_full);
             let full: Vec<_> = full.into_iter().map(Directory::describe).collect();
             let message =
@@ -64,6 +89,42 @@ impl<'a> CurrentUse<'a> {
             };
             Some(Finding::new(code, Severity::Warning, message).with_brokers([*id].into()))
         })
+    }
+
+    /// Returns the fullest directory. Among equals, it returns the first.
+    pub(crate) fn fullest(&self) -> Option<FullestDirectory> {
+        let all =
+            self.brokers.iter().flat_map(|(id, directories)| directories.iter().map(move |it| (*id, it)));
+        let (broker, it) = all.rev().max_by_key(|(_, it)| Share::of_wide(it.used, it.total).part)?;
+        Some(FullestDirectory {
+            broker,
+            log_dir: it.path.into(),
+            percent: Share::of_wide(it.used, it.total).percent(),
+        })
+    }
+
+    /// Returns the disk use in percent above which a disk is close to the limit.
+    pub(crate) const fn high_percent(&self) -> u32 {
+        self.limit_percent.saturating_sub(MARGIN_PERCENT)
+    }
+
+    /// Reports the brokers that are close to the limit, unless one is over it and has a warning.
+    pub(crate) fn high_use(&self) -> Option<Finding> {
+        let above = |percent| -> Vec<BrokerId> {
+            let full = self.brokers.iter().filter(|(_, all)| all.iter().any(|it| it.is_above(percent)));
+            full.map(|(id, _)| *id).collect()
+        };
+        let high = self.high_percent();
+        let brokers = above(high);
+        if high == 0 || brokers.is_empty() || !above(self.limit_percent).is_empty() {
+            return None;
+        }
+        let message = format!(
+            "disks are over {high}% full on {}, and over {}% is a warning",
+            named(&brokers),
+            self.limit_percent
+        );
+        Some(Finding::new(FindingCode::DiskUseHigh, Severity::Info, message).with_brokers(brokers))
     }
 
     /// Returns whether a directory would be above the limit if it got all that its broker gains by a plan.

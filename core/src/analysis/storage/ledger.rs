@@ -9,7 +9,7 @@ use super::{
     directories::{Directories, Usage},
 };
 use crate::{
-    analysis::{Finding, FindingCode, NotChecked, Severity, Share, fair_share::Holding},
+    analysis::{Finding, FindingCode, NotChecked, Severity, Share, fair_share::Holding, size_text},
     cluster::BrokerId,
     sorting::CollectByInsertion as _,
     state::{ClusterState, PartitionState, Sizes, TopicState, missing},
@@ -234,10 +234,9 @@ impl Ledger {
             let over = |bytes: i128, percent: u32| {
                 let excess = bytes + volumes.other - volumes.total * i128::from(percent) / 100;
                 (excess > 0).then(|| {
-                    format!(
-                        "{}% of its disk, {excess} bytes over the {percent}% limit",
-                        percent_of(bytes, volumes)
-                    )
+                    let exact = if excess < 1000 { String::new() } else { format!(" ({excess} bytes)") };
+                    let used = percent_of(bytes, volumes);
+                    format!("{used}% of its disk, {}{exact} over the {percent}% limit", size_text(excess))
                 })
             };
             let peak = account.peak;
@@ -248,7 +247,7 @@ impl Ledger {
                 (
                     FindingCode::DiskFull,
                     Severity::Error,
-                    format!("has no log directory with room for a replica of {largest} bytes"),
+                    format!("has no log directory with room for a replica of {}", size_text(largest)),
                 )
             } else if let Some(over) = over(peak, allowed) {
                 if is_ordered {
@@ -278,7 +277,7 @@ impl Ledger {
             let fix = if code == FindingCode::DiskPeak {
                 "Split the plan with batches"
             } else {
-                "Add disk space or brokers, or delete data"
+                "Add disk space or a broker in its rack, or delete data"
             };
             Some(
                 Finding::new(code, severity, format!("broker {id} {text}. {fix}")).with_brokers([*id].into()),

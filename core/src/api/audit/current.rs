@@ -59,10 +59,11 @@ impl ClusterModel<'_> {
     pub fn audit(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let mut audit = self.inspect(options)?;
         self.verify_remedies(&mut audit, options);
+        audit.summarize();
         Ok(audit)
     }
 
-    /// Like [`audit`](Self::audit), but its remedies have not been checked.
+    /// Like [`audit`](Self::audit), but without an overview, and its remedies have not been checked.
     pub(in crate::api) fn inspect(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let (current, cluster) = (self.current()?, self.ruled_brokers()?);
         let mut notes = self.notes_needing(self.default_needs(), &PARTS);
@@ -90,10 +91,11 @@ impl ClusterModel<'_> {
         (audit.verdict, audit.counts) = InputFindings::take(&mut notes, &cluster.cluster)
             .with(self.unknown_racks(true))
             .with(disks.findings())
+            .with(disks.high_use())
             .explained_in(&mut audit.causes)
             .add_to(&mut audit.findings);
         audit.isolation.conclude(current, &audit.findings);
-        Ok(Audit { notes, ..audit })
+        Ok(Audit { notes, fullest_disk: disks.fullest(), ..audit })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::current::AuditOptions;
 use crate::{
-    analysis::{Audit, Cause, Finding, FindingCode, Ledger, Relief, Remedy, Severity},
+    analysis::{Audit, Cause, CurrentUse, Finding, FindingCode, Ledger, Relief, Remedy, Severity},
     api::{model::cluster::ClusterModel, options::PlanOptions},
     reassign::{Goal, PlanInput, sample},
     state::{ClusterState, NO_SIZES, PlacementDetails},
@@ -20,8 +20,11 @@ impl ClusterModel<'_> {
         let may_reorder = audit.counts.error == 0;
         let may_copy = may_reorder && audit.health.under_min_isr_setting.unwrap_or(0) == 0;
         for cause in causes.iter_mut().filter(|cause| cause.code.remedy_call().is_some()) {
-            if cause.code == FindingCode::DirectoryNearlyFull && !options.skip_remedies {
-                cause.remedy = self.can_free_disk(&audit.findings, options).then(Remedy::even_bytes);
+            let is_about_disks =
+                matches!(cause.code, FindingCode::DirectoryNearlyFull | FindingCode::DiskUseHigh);
+            if is_about_disks && !options.skip_remedies {
+                cause.remedy =
+                    self.can_free_disk(cause.code, &audit.findings, options).then(Remedy::even_bytes);
             }
             let is_proven = cause.remedy.as_ref().and_then(|remedy| match remedy.call {
                 _ if options.skip_remedies => None,
@@ -36,11 +39,15 @@ impl ClusterModel<'_> {
         audit.causes = causes;
     }
 
-    fn can_free_disk(&self, findings: &[Finding], options: &AuditOptions) -> bool {
+    /// Returns whether moves can bring a disk below the level at which it gets the finding `code`.
+    fn can_free_disk(&self, code: FindingCode, findings: &[Finding], options: &AuditOptions) -> bool {
         let (Some(current), Some(sizes)) = (self.topics(), self.sizes()) else { return false };
-        let ledger =
-            &Ledger::new(&ClusterState::default(), sizes, &self.disk_limits(options.max_disk_percent));
-        let full = findings.iter().filter(|finding| finding.code == FindingCode::DirectoryNearlyFull);
+        let mut limits = self.disk_limits(options.max_disk_percent);
+        if code == FindingCode::DiskUseHigh {
+            limits.max_percent = Some(CurrentUse::new(&limits).high_percent());
+        }
+        let ledger = &Ledger::new(&ClusterState::default(), sizes, &limits);
+        let full = findings.iter().filter(|finding| finding.code == code);
         let mut brokers = full.flat_map(|finding| &finding.brokers).take(MOST_DISKS);
         let frees = self
             .cluster

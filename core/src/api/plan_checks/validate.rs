@@ -1,12 +1,13 @@
 //! `validate`: a plan against a cluster, its rules and the topics as they stand.
 
-use alloc::{collections::BTreeSet, sync::Arc, vec::Vec};
+use alloc::{collections::BTreeSet, format, sync::Arc, vec::Vec};
 use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Consent, Counts, DiskLimits, DiskUse, Finding, InputFindings,
-        KafkaVersion, Known, NotChecked, Proposal, Purpose, Review, Topics, Verdict, located, other_rule,
+        BrokerChange, BrokerDisk, BrokerLoad, Cause, Consent, Counts, Diff, DiskLimits, DiskUse, Finding,
+        InputFindings, KafkaVersion, Known, NotChecked, Overview, PlanEffect, Problems, Proposal, Purpose,
+        Review, Topics, Verdict, located, other_rule, plan_totals,
     },
     api::{
         model::{
@@ -15,12 +16,12 @@ use crate::{
         },
         request::{adapter::adapter, declared::Signature, inputs::details_of_input, parts},
     },
-    error::{Error, listed, plural},
+    error::{Error, count_of, listed, plural},
     execute::APPLY_DISK_PERCENT,
     formats::{Format, notes_of_result, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, Fact, LogDirs, Part, PlacementDetails, Plan, Scope, Snapshot},
+    state::{ClusterState, Fact, LogDirs, NO_SIZES, Part, PlacementDetails, Plan, Row, Scope, Snapshot},
     value::{Note, NoteCode, Value},
 };
 
@@ -126,10 +127,56 @@ impl ClusterModel<'_> {
                 .filter(|row| located(&topics, row).is_some_and(|(_, now)| now.replicas != row.replicas));
             validation.notes.extend(exists_note(moved.map(|row| row.topic).collect::<BTreeSet<_>>()));
         }
+        self.summarize(&rows, details, creates, &mut validation)?;
         Ok(validation)
     }
 
-    /// Checks a change against everything that is known. The result has no `load`.
+    /// Adds the load of the brokers and the overview.
+    fn summarize(
+        &self,
+        rows: &[Row<'_>],
+        details: &PlacementDetails,
+        creates: bool,
+        validation: &mut Validation,
+    ) -> Result<(), Error> {
+        let noun = if creates && details.is_creation { "placement" } else { "plan" };
+        let mut subject = format!("the {noun} has {}", count_of("partition", rows.len()));
+        let mut lines = Vec::new();
+        if let Some(current) = self.topics().filter(|_| !self.scope.has_implied_topics) {
+            lines = self.cluster.judged(|judge| {
+                let Diff { summary, brokers, .. } = plan_totals(rows, current, judge.index().ids());
+                validation.brokers = brokers;
+                if summary.only_after == 0 {
+                    subject = format!(
+                        "the {noun} changes {}",
+                        count_of("partition", summary.partitions - summary.unchanged)
+                    );
+                }
+                let effect = PlanEffect {
+                    rows,
+                    goal: &details.goal,
+                    judge,
+                    current,
+                    sizes: self.sizes().unwrap_or(&NO_SIZES),
+                    min_isr: self.min_isr,
+                    summary: &summary,
+                    brokers: &validation.brokers,
+                    disks: &validation.disks,
+                };
+                Ok(effect.lines())
+            })?;
+        }
+        let problems = Problems { findings: &validation.findings, causes: &validation.causes };
+        validation.overview = Overview::new(
+            problems.verdict(&subject, &lines),
+            lines,
+            validation.not_checked.clone(),
+            problems,
+        );
+        Ok(())
+    }
+
+    /// Checks a change against everything that is known. The result has no `load`, `brokers` or `overview`.
     pub(crate) fn review(
         &self,
         change: Proposal<'_>,
@@ -152,7 +199,16 @@ impl ClusterModel<'_> {
             .with(overruled)
             .explained_in(&mut causes)
             .add_to(&mut findings);
-        Ok(Validation { verdict, counts, findings, causes, load: Vec::new(), not_checked, notes, disks })
+        Ok(Validation {
+            verdict,
+            counts,
+            findings,
+            causes,
+            not_checked,
+            notes,
+            disks,
+            ..Validation::default()
+        })
     }
 }
 
@@ -239,6 +295,10 @@ pub struct Validation {
     pub notes: Vec<Note>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
+    /// The load on each broker across all topics, before and after the plan. Empty without the current assignment.
+    pub brokers: Vec<BrokerChange>,
+    /// The verdict, and what the plan changes and costs, in words.
+    pub overview: Overview,
 }
 
 /// Checks a plan.

@@ -338,7 +338,10 @@ impl ClusterModel<'_> {
             .with(storage)
             .explained_in(&mut planned.causes)
             .add_to(&mut planned.findings);
-        Ok(planned)
+        cluster.judged(|judge| {
+            planned.summarize(judge, &input);
+            Ok(planned)
+        })
     }
 }
 

@@ -40,7 +40,7 @@ impl ClusterModel<'_> {
                         .unwrap_or_default()
                 }
                 (None, _) if !stopped.is_empty() => {
-                    format!(". New brokers alone are not enough, so bring back {} first", named(&stopped))
+                    format!(". In any case, {} must be running", named(&stopped))
                 }
                 (None, Some(obstacle)) => {
                     format!(". Those brokers are not enough: with them, {}", obstacle.message)

@@ -85,7 +85,9 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without brokers or topics as input, for a cluster with several rules, or for a required broker
     /// that is down, retiring or also excluded; `BROKER_ID_NOT_REGISTERED` for an unknown broker.
     pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
-        self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)
+        let mut found = self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)?;
+        found.summarize();
+        Ok(found)
     }
 
     /// Like [`recommend`](Self::recommend), but its advice to add brokers has not been checked.

@@ -10,7 +10,7 @@ use core::cmp::Reverse;
 
 use crate::{
     analysis::{
-        BrokerDisk, CurrentUse, Finding, FindingCode, Ledger, Severity, Share,
+        BrokerDisk, CurrentUse, Finding, FindingCode, Ledger, Overview, Severity, Share,
         impact::{BrokersReach, Impact},
         with_members,
     },
@@ -96,6 +96,7 @@ impl ClusterModel<'_> {
             rack_balance: None,
             score: None,
             drawback: None,
+            overview: Overview::default(),
             pod_load_percent: String::new(),
             coverage: coverage(
                 current.topics.iter().filter(|topic| !setup.exemptions.contains(&topic.name)),

@@ -16,7 +16,7 @@ use super::{
 use crate::{
     analysis::{BrokerIndex, protected_topic},
     cluster::{Broker, BrokerId, Cluster, ClusterView},
-    error::{Error, ErrorCode, listed, words},
+    error::{Error, ErrorCode, listed, named, words},
     java::{JavaRandom, RandomBits},
     limits::MAX_STEPS,
     placement::{
@@ -249,6 +249,8 @@ fn place_topic(
         code @ (ErrorCode::InvalidReplicationFactor | ErrorCode::InvalidPartitions) => {
             let (error, field, value) = if code == ErrorCode::InvalidPartitions {
                 (error, topic.partitions.field(), 0)
+            } else if !placer.eligibility().active_rules().is_empty() {
+                (with_unusable(error, request), "replicationFactor", factor)
             } else {
                 let words = wrapping(program, request.algorithm, topic);
                 (error.led_by(format_args!("{words}")), "replicationFactor", factor)
@@ -301,6 +303,15 @@ fn wrapping(program: Program, algorithm: Algorithm, topic: &TopicRequest) -> imp
         }
         Ok(())
     })
+}
+
+/// Names the brokers that an error about too few of them does not count.
+fn with_unusable(error: Error, request: &PlaceRequest) -> Error {
+    let unusable = ids_where(&request.brokers, |broker| !broker.is_usable());
+    if unusable.is_empty() || request.algorithm != Algorithm::Striped {
+        return error;
+    }
+    error.followed_by(format_args!(". Shutting down or cordoned, and not counted: {}", named(&unusable)))
 }
 
 /// Names the eligible brokers that lack a rack, and the two ways out.

@@ -9,7 +9,7 @@ use super::{
     warning::{PlacementWarning, WarningKind},
 };
 use crate::{
-    analysis::{BrokerIndex, brokers_by_rack, set_words, times},
+    analysis::{BrokerIndex, NamedBrokers, brokers_by_rack, set_words, times},
     cluster::BrokerId,
     error::{count_of, plural},
     placement::EligibleSet,
@@ -34,7 +34,7 @@ pub(crate) fn uneven_racks(
     // Among equals, the first small rack and the last large one, where "no rack" comes first.
     let racks = racks.iter().filter(|rack| !rack.brokers.is_empty());
     let smallest = racks.clone().min_by_key(|rack| (rack.brokers.len(), rack.name))?;
-    let largest = racks.max_by_key(|rack| (rack.brokers.len(), rack.name))?;
+    let largest = racks.clone().max_by_key(|rack| (rack.brokers.len(), rack.name))?;
     let (few, many) = (smallest.ids(), &largest.brokers);
     // A difference of less than a quarter drowns in what chance does to brokers anyway.
     if (many.len() - few.len()) * 4 < many.len() {
@@ -46,11 +46,17 @@ pub(crate) fn uneven_racks(
     let fenced =
         ids_where(&request.brokers, |broker| broker.fenced && request.algorithm == Algorithm::Striped);
     let counted = replicas.iter().zip(index.ids()).filter(|(_, id)| fenced.binary_search(id).is_err());
+    // Only a difference between a small rack and a larger one is due to the racks.
+    let in_small_racks =
+        BrokerIndex::new(racks.filter(|rack| rack.brokers.len() == few.len()).flat_map(NamedBrokers::ids));
+    let (small, larger): (Vec<_>, Vec<_>) = counted.partition(|(_, id)| in_small_racks.place(**id).is_some());
     // Of equals, the lowest id.
-    let (most, most_at) = counted.clone().rev().max_by_key(|(count, _)| **count)?;
-    let (least, least_at) = counted.min_by_key(|(count, _)| **count)?;
-    // The racks may be uneven and the brokers not: where each has a replica of every partition, say.
-    if (most - least) * 4 < *most {
+    let (most, most_at) = *small.iter().rev().max_by_key(|(count, _)| **count)?;
+    let (least, least_at) = *larger.iter().min_by_key(|(count, _)| **count)?;
+    // The racks may be uneven and the brokers not: where each has a replica of every partition, say. A difference of one
+    // replica is only rounding.
+    let surplus = most.saturating_sub(*least);
+    if surplus < 2 || surplus * 4 < *most {
         return None;
     }
 

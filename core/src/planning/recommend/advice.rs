@@ -153,7 +153,7 @@ fn why_no_pod(
     let restart = if down.is_empty() {
         String::new()
     } else {
-        format!(", counting any of {} that you bring back", named(&down))
+        format!(", or fewer if you bring back {}", named(&down))
     };
     if missing.iter().any(|count| *count > 0) {
         if let Some(reason) = wide_topics(problem, survey) {

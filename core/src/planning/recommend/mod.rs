@@ -18,6 +18,7 @@ mod exposure;
 pub(crate) mod files;
 mod grid;
 mod intervals;
+mod overview;
 pub(crate) mod properties;
 pub(crate) mod result;
 mod score;

@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{Counts, Finding, NotChecked, Share, Verdict},
+    analysis::{Counts, Finding, NotChecked, Overview, Share, Verdict},
     cluster::BrokerId,
     placement::{Exemptions, IsolationRule},
     state::as_rule,
@@ -42,6 +42,8 @@ pub struct Recommendation {
     /// The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and meet
     /// the request's constraints. Otherwise their findings say why they do not work.
     pub current: Option<RecommendedChoice>,
+    /// The overview of the first choice, or why there is none.
+    pub overview: Overview,
 }
 
 /// The topics that a canary rule does not apply to, in the form that its `exempt` accepts.
@@ -119,8 +121,10 @@ pub struct RecommendedChoice {
     pub rack_balance: Option<RackBalance>,
     /// The sum of its costs in points, where lower is better. `None` for the current pod and the closest choice.
     pub score: Option<i32>,
-    /// Why it ranks behind the first choice, with the deciding figure. `None` for that one, and beside a current pod.
+    /// The main reason why it ranks behind the first choice. `None` for that one, and beside a current pod.
     pub drawback: Option<String>,
+    /// Its benefit, cost and findings in words.
+    pub overview: Overview,
 }
 
 /// The disk use of the fullest rack as a percentage of that of the emptiest. Without capacities, disks count as equal.

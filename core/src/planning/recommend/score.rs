@@ -87,24 +87,28 @@ impl Candidate {
         };
         [
             share(
-                "the load on the fullest broker",
+                "it puts more load on the fullest broker",
                 if growth > 0 { DISK_GROWTH } else { DISK_RELIEF },
                 growth,
                 today,
             ),
-            share("a nearly full disk", OVER_PREFERRED_USE, self.excess(survey), FULL),
-            share("the data to copy", DATA_COPIED, copied, survey.weight),
-            share("the brokers in the pod", BROKERS_SET_ASIDE, inside, all),
+            share("it leaves a disk nearly full", OVER_PREFERRED_USE, self.excess(survey), FULL),
+            share("it copies more data", DATA_COPIED, copied, survey.weight),
+            share("it sets more brokers aside", BROKERS_SET_ASIDE, inside, all),
             share(
-                "the topics without a canary",
+                "it leaves more topics without a canary partition",
                 COVERAGE_LOST,
                 (most_topics - i128::from(demand.topics)).max(0),
                 most_topics,
             ),
-            drawback("the lack of a spare broker", NO_SPARE_BROKER, self.lacks_spare(survey)),
-            drawback("an overloaded pod", OVERLOADED_POD, own > OVERLOAD_FACTOR * other),
-            drawback("an idle pod", IDLE_POD, own * 100 < other * i128::from(IDLE_PERCENT)),
-            drawback("an exposure that can grow", EXPOSURE_CAN_GROW, survey.lets_exposure_grow(demand)),
+            drawback("its pod has no spare broker", NO_SPARE_BROKER, self.lacks_spare(survey)),
+            drawback("its pod is overloaded", OVERLOADED_POD, own > OVERLOAD_FACTOR * other),
+            drawback("its pod is nearly idle", IDLE_POD, own * 100 < other * i128::from(IDLE_PERCENT)),
+            drawback(
+                "its exposure can grow as topics are added",
+                EXPOSURE_CAN_GROW,
+                survey.lets_exposure_grow(demand),
+            ),
         ]
     }
 
@@ -126,15 +130,13 @@ impl Candidate {
             .max((FULL - canaries) * effective(&all) / effective(&outside))
     }
 
-    /// Describes what puts this candidate behind the best one, with the deciding figure.
+    /// Describes what puts this candidate behind the best one.
     pub(super) fn drawback(&self, best: &Self, survey: &Survey) -> Option<String> {
         let (demand, best_demand) = (survey.demands.get(self.demand)?, survey.demands.get(best.demand)?);
         if self.class <= best.class {
             let extra = self.costs(survey, demand).into_iter().zip(best.costs(survey, best_demand));
             let (Cost { reason, .. }, _) = extra.max_by_key(|(own, other)| own.points - other.points)?;
-            let (own, other) = (whole_points(self.score), whole_points(best.score));
-            return (self.score >= best.score)
-                .then(|| format!("it scores {own} against {other}, mostly for {reason}"));
+            return (self.score >= best.score).then(|| reason.into());
         }
         Some(if self.class.has_most_brokers != best.class.has_most_brokers {
             format!("the pod has {} of the {} brokers", self.pod.len(), survey.nodes.len())

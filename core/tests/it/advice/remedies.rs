@@ -15,7 +15,7 @@ use crate::support::{Dice, quick_or_long};
 type Fault = fn(&mut Cluster, &mut Dice, &mut Value);
 
 /// Each fault changes a cluster, or the options of its audit.
-const FAULTS: [Fault; 17] = [
+const FAULTS: [Fault; 19] = [
     |cluster, _, _| {
         cluster.fenced.push(2);
         cluster.desync(2);
@@ -24,7 +24,10 @@ const FAULTS: [Fault; 17] = [
         cluster.desync(cluster.brokers);
         cluster.brokers -= 1;
     },
-    |cluster, _, _| cluster.topics[0].partitions[0].replicas = vec![1, 1, 3],
+    |cluster, _, _| {
+        let partition = &mut cluster.topics[0].partitions[0];
+        (partition.replicas, partition.isr) = (vec![1, 1, 3], vec![1, 3]);
+    },
     |cluster, _, _| {
         let partition = &mut cluster.topics[1].partitions[0];
         (partition.replicas, partition.isr) = (vec![1, 4], vec![1, 4]);
@@ -58,6 +61,11 @@ const FAULTS: [Fault; 17] = [
         cluster.partitions_mut().filter(|it| it.replicas.contains(&1)).for_each(|it| it.size *= 10);
         cluster.fill_disks_to(60);
     },
+    |cluster, _, _| {
+        cluster.partitions_mut().filter(|it| it.replicas.contains(&1)).for_each(|it| it.size *= 10);
+        cluster.fill_disks_to(85);
+    },
+    |cluster, dice, _| cluster.add(dice, "single", 6, 1).min_isr = 1,
 ];
 
 fn severity(it: &Value) -> usize {
@@ -91,12 +99,12 @@ fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
 #[test]
 fn every_remedy_works_when_it_is_followed() {
     let (mut followed, mut withdrawn) = (BTreeSet::new(), 0);
-    for seed in (0..17).chain((17..480).step_by(quick_or_long(29, 1))) {
+    for seed in (0..19).chain((19..480).step_by(quick_or_long(29, 1))) {
         let dice = &mut Dice::new(seed);
         let (mut cluster, mut options) =
-            (Cluster::new(dice, [6, 6, 9][seed as usize / 17 % 3], 14), json!({}));
+            (Cluster::new(dice, [6, 6, 9][seed as usize / 19 % 3], 14), json!({}));
         let mut faults = BTreeSet::from([seed as usize % FAULTS.len()]);
-        faults.extend((0..seed.div_ceil(160).min(seed / 17)).map(|_| dice.below(FAULTS.len())));
+        faults.extend((0..seed.div_ceil(160).min(seed / 19)).map(|_| dice.below(FAULTS.len())));
         for fault in faults {
             FAULTS[fault](&mut cluster, dice, &mut options);
         }
@@ -108,7 +116,7 @@ fn every_remedy_works_when_it_is_followed() {
             let code = *FindingCode::ALL.iter().find(|code| cause["code"] == code.name()).unwrap();
             if cause["remedy"].is_null() {
                 let is_withdrawn = code.remedy_call().is_some();
-                let promises_plan = cause["advice"].as_str().is_some_and(|it| it.contains("replica"));
+                let promises_plan = cause["advice"].as_str().is_some_and(|it| it.contains("replicas"));
                 assert!(!(is_withdrawn && promises_plan) && cause["remedyProven"].is_null(), "{cause}");
                 withdrawn += u32::from(is_withdrawn);
                 continue;
@@ -172,8 +180,8 @@ fn a_plan_and_the_blast_radius_count_the_same_outage() {
         };
         let (now, then) = (counts(&cluster), counts(&cluster.after(&planned["plan"])));
         let expected = format!(
-            "if pod stable fails, {} partitions would be offline ({} now) and {} below min.insync.replicas, offline ones \
-             included ({} now)",
+            "a failure of pod stable would then take {} partitions offline instead of {}, and stop the writes of {} \
+             partitions instead of {}",
             then.0, now.0, then.1, now.1
         );
         assert!(planned["findings"].to_string().contains(&expected), "{expected}: {}", planned["findings"]);

@@ -94,9 +94,13 @@ fn c04_a_pod_smaller_than_the_replication_factor_is_an_error_and_nothing_spills_
     assert_eq!(number(&error, "partition"), Some(9));
     assert_eq!(error.pods(), ["canary"]);
     assert_eq!(error.topic(), Some("t"));
-    assert!(error.message().contains("partition 9 (pod canary, 2 eligible brokers)"), "{error}");
-    assert!(error.message().contains("only 2 broker(s)"), "{error}");
-    assert!(error.message().ends_with("factor of 3; lower it, or add brokers there"), "{error}");
+    assert!(
+        error
+            .message()
+            .contains("pod canary has 2 brokers, and replication factor 3 needs 3 for partition 9"),
+        "{error}"
+    );
+    assert!(error.message().ends_with("lower the factor, or add brokers there"), "{error}");
 
     // Under "report" the topic has an error in place of replicas, not a part of them.
     let mut report = ask(1);

@@ -135,8 +135,8 @@ def apply(
             return None if step.plan is None or session.as_json else cluster.impact(step.plan, throttle=throttle)
 
         def confirm(step: ApplyStep) -> bool:
-            log.write_review(step, costs(step), throttle, rollback_path(journal))
-            return session.ask("Apply this plan?")
+            log.write_review(step, cluster, costs(step), throttle, rollback_path(journal))
+            return session.ask("Create these partitions?" if step.is_creation else "Apply this plan?")
 
         step = run(
             plan=text,
@@ -163,7 +163,7 @@ def apply(
         if step.status != "confirm":
             log.write_end(step)
         elif session.dry_run:
-            log.write_review(step, costs(step), throttle, rollback_path(journal))
+            log.write_review(step, cluster, costs(step), throttle, rollback_path(journal))
     if session.dry_run or step.status == "confirm":
         say("nothing was changed")
         return FOUND if step.status == "rejected" or not session.dry_run else 0

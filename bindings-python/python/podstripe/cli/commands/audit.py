@@ -32,9 +32,9 @@ def audit(
 ) -> Result:
     """Audit a cluster.
 
-    Finds partitions that violate the canary rule, are offline, under min ISR or under-replicated, or span too few
-    racks. Also finds brokers with far more than their share of leaders, replicas or data, and log directories that
-    are nearly full. Use - as a FILE to read standard input.
+    Checks availability, the fullest disk, the busiest leader, what the failure of one broker or rack would stop, and
+    the canary rule. Also finds partitions in too few racks, and brokers with far more or less than their share. Gives
+    the command that plans each fix. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -54,4 +54,4 @@ def audit(
         report = cluster.audit(
             replication_factor=replication_factor, allow_empty=allow_empty, max_disk_percent=max_disk_percent
         )
-    return Result(report, lambda page: write_audit(page, report, cluster.brokers, set(cluster.summary.isolated_pods)))
+    return Result(report, lambda page: write_audit(page, report, cluster))

@@ -83,7 +83,7 @@ def batches(
     server = options.source.bootstrap_server
     return Result(
         answer,
-        lambda page: write_batches(page, answer, files, throttle, is_validated=bool(cluster.brokers), server=server),
+        lambda page: write_batches(page, cluster, answer, files, throttle, server),
     )
 
 

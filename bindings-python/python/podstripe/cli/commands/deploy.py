@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -99,7 +100,7 @@ def deploy(
     Exit codes: 0 success, 1 rejected, declined or failed,
     2 bad input, no permission, no connection or no lease, 130 interrupted.
     """
-    from ..reports.execution import DeployLog
+    from ..reports.deployment import DeployLog
 
     only_one_of({"--retry": retry, "--cancel": cancel})
     has_probe_options = probing.has_connection or bool(probing.thresholds and not probing.traffic)
@@ -107,7 +108,7 @@ def deploy(
     only_one_of({"--no-traffic": probing.traffic is False, "--baseline-time": "baseline_seconds" in probing.thresholds})
     if restart is None and not cancel:
         raise CommandError("Missing option '--exec'; see podstripe deploy --help")
-    log = DeployLog(session.as_json)
+    log = DeployLog(session.as_json, ["podstripe", *sys.argv[1:]])
 
     def confirm(step: DeployStep) -> bool:
         log.write_review(step, canary_only=canary_only)
@@ -169,8 +170,10 @@ def deploy(
 
 
 def _state(step: DeployStep | None) -> str | None:
+    from ..reports.deployment import without_advice
+
     if step is None:
         return None
     confirmed = [id for id in step.deployed if id not in step.unconfirmed]
     unknown = f"; unknown build on: {ids(step.unconfirmed)}" if step.unconfirmed else ""
-    return f"{step.message} (new build on: {ids(confirmed) or 'none'}{unknown})"
+    return f"{without_advice(step.message)} (new build on: {ids(confirmed) or 'none'}{unknown})"

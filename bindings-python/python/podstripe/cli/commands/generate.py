@@ -73,7 +73,7 @@ def generate(
 
     def report(page: Page) -> None:
         changes = podstripe.diff(generated.current, generated.proposed)
-        write_proposal(page, cluster.brokers, generated, changes, run.saved_as)
+        write_proposal(page, cluster, generated, changes, run.saved_as)
 
     return Result(
         generated,

@@ -125,4 +125,4 @@ def impact(
         last_tiered_enabled=last_tiered or None,
         cancel=cancel or None,
     )
-    return Result(found, lambda page: write_costs(page, cluster.brokers, found, throttle))
+    return Result(found, lambda page: write_costs(page, cluster, found))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Literal
 
+from ..._summary import UNSHOWN
 from ..errors import CommandError
 from ..framework.command import REPORT, AsAssignment, AsPlan, Result, SaveFile, command
 from ..framework.options import LIMITS, OUTPUT, number, option
@@ -12,18 +13,12 @@ from ..framework.run import Run
 from ..framework.shared import PlacerOptions
 from ..framework.topic_configs import TopicConfig, configs_of
 from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster, with_cluster_defaults
-from ..framework.warnings import UNSHOWN
-from ..io.settings import typed_arguments
+from ..io.settings import RULE_OPTIONS, RULE_SWITCHES, typed_arguments
 from ..layout.page import say
 
 if TYPE_CHECKING:
     from ... import Placement
 
-RULE_OPTIONS = (
-    *("--racks", "--pods", "--canary-name", "--canary-interval"),
-    *("--rule", "--rules", "--exempt-topic", "--exempt-prefix"),
-)
-RULE_SWITCHES = ("--exempt-internal-topics", "--disable-rack-aware")
 EXPECTED = ("KEYS_MOVE", UNSHOWN)
 """The warnings that only describe what was asked for."""
 
@@ -90,6 +85,7 @@ def place(
     """
     from ..reports.place import write_placement
     from ..reports.sections.differences import Arguments, resolving_commands
+    from ..reports.sections.next_steps import connection
 
     topics = new.arguments(run, configs_of(topic_config))
     cluster = new.load(
@@ -112,10 +108,8 @@ def place(
     remarks = [] if placer.seed is not None and best_of is None else [f"seed {placement.seed}"]
     if any(topic.configs for topic in placement.topics.values()):
         remarks.append("this output cannot hold the topics' configs; use --save and apply")
-    connection = ["--bootstrap-server", options.source.bootstrap_server or "b:9092"]
-    if options.source.command_config is not None:
-        connection += ["--command-config", str(options.source.command_config)]
-    given = Arguments(connection, typed_arguments(RULE_OPTIONS, RULE_SWITCHES))
+    server = options.source.bootstrap_server
+    given = Arguments(connection(server), typed_arguments(RULE_OPTIONS, RULE_SWITCHES))
     commands = list(resolving_commands(placement.existing or (), given))
     for line in commands if run.format is not None else ():
         say(f"to resolve a difference: {line}")
@@ -123,7 +117,8 @@ def place(
     findings = placement.findings if any(it.code == "PROTECTED_TOPIC" for it in placement.warnings) else ()
     return Result(
         placement,
-        lambda page: write_placement(page, cluster.brokers, placement, commands),
+        lambda page: write_placement(page, cluster, placement, commands, run.saved_as, server),
+        shows_warnings=True,
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
         remarks=remarks,

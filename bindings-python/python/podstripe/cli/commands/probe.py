@@ -51,7 +51,7 @@ def probe(
     Exit codes: 0 good, 1 bad, 3 inconclusive,
     2 bad input, no permission or no connection, 130 interrupted.
     """
-    from ..reports.execution import ProbeLog
+    from ..reports.deployment import ProbeLog
 
     saving = {"--save-baseline": save_baseline is not None}
     only_one_of({"--no-traffic": probing.traffic is False, "--baseline": baseline is not None} | saving)

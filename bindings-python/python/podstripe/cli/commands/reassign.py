@@ -18,6 +18,7 @@ from ..framework.options import FILTERS, LIMITS, number, option
 from ..framework.run import Run
 from ..framework.shared import BrokerSelection, MaxBytes, MaxDiskPercent, MaxMovesPerBroker, Throttle
 from ..framework.topic_filter import ExcludeInternal, TopicFilter
+from ..io.output import has_own_stderr
 
 MaxMoves = Annotated[int | None, number("--max-moves", "Maximum number of replica moves. [default: no limit]", LIMITS)]
 InternalTopics = Annotated[
@@ -28,7 +29,7 @@ To = Annotated[list[int] | None, broker_ids("--to", "Move replicas only to these
 
 FEW_MOVES = "The plan moves as few replicas as possible. "
 SHARED_HELP = """\
-Reports the plan's changes and costs. Does not modify the cluster. Use - as a FILE to read standard input.
+Reports the plan's changes, costs and risks. Does not modify the cluster. Use - as a FILE to read standard input.
 
 \b
 Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
@@ -82,8 +83,9 @@ def _plan(
     **goal: Any,
 ) -> Result:
     """Calls a planner with the options of its goal. `moves` is whether replicas may move."""
-    from ..reports.reassign import without_plan, write_plan_report
+    from ..reports.reassign import is_withheld, write_plan_report
     from ..reports.sections.findings import finding_lines
+    from ..reports.sections.next_steps import kafka_recipe, recipe_lines
 
     cluster = options.cluster.load(run, "reassign")
     topics, throttle = options.topics, options.throttle
@@ -100,11 +102,16 @@ def _plan(
     impact = None if run.format or is_empty else cluster.impact(planned.plan, throttle=throttle)
     remarks = [] if run.format in (None, "--json") else finding_lines(planned)
     server = options.cluster.source.bootstrap_server
+    if is_empty:
+        remarks.append(planned.overview.headline + " (pass --partial to plan the rest)" * is_withheld(planned))
+    elif run.format == "--reassignment-json" and not planned.counts["error"] and has_own_stderr():
+        recipe = kafka_recipe(str(run.output or "plan.json"), "rollback.json", throttle, planned.notes, server)
+        remarks += ["to get the rollback: run this again with --rollback-json > rollback.json", *recipe_lines(recipe)]
     return Result(
         planned,
-        lambda page: write_plan_report(page, cluster.brokers, planned, impact, throttle, run.saved_as, server),
+        lambda page: write_plan_report(page, cluster, planned, impact, throttle, run.saved_as, server),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
-        remarks=[*remarks, without_plan(planned)] if is_empty else remarks,
+        remarks=remarks,
         keeps_output=is_empty and bool(planned.unreachable or planned.remaining),
         saved=lambda: cluster.save_plan(planned),
     )
@@ -176,7 +183,7 @@ def rebalance(
 ) -> Result:
     """Even out bytes, replicas and leaders in each pod.
 
-    Also spreads partitions over all racks. Makes the most useful moves first, and shows what each part of the budget
+    Also spreads partitions over all racks. Makes the most useful moves first; --all shows what each part of the budget
     achieves. Set the budget with --max-moves or --max-bytes. Without sizes, replica counts stand in for bytes.
 
     \b

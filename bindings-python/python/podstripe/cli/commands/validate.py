@@ -40,6 +40,5 @@ def validate(
 
     cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), "validate")
     checked = cluster.validate(moves, half=half, max_disk_percent=max_disk_percent)
-    return Result(
-        checked, lambda page: write_validation(page, checked, cluster.brokers, set(cluster.summary.isolated_pods))
-    )
+    file = str(plan) if plan is not None and half is None and plan.is_file() else None
+    return Result(checked, lambda page: write_validation(page, checked, cluster, file, options.source.bootstrap_server))

@@ -20,12 +20,12 @@ from ..errors import FOUND, exit_code, only_one_of
 from ..io.files import check_standard_input
 from ..io.output import check_outputs, choose_colours, written_to
 from ..io.settings import config_file
-from ..layout.page import BLANK, Page, open_page, say, write_bytes, write_piece
+from ..layout.page import BLANK, Page, Tone, open_page, say, write_bytes, write_piece
 from ..layout.progress import working
 from .groups import Only, call, declaration, flag_of, options_of, typer_command
 from .options import OUTPUT, file, option
 from .run import Run
-from .warnings import UNKNOWN_POD, UNSHOWN, check_rules, say_remarks, write_remarks
+from .warnings import UNKNOWN_POD, check_rules, note_lines, say_remarks, write_warnings
 
 if TYPE_CHECKING:
     from ... import Cause, Finding, Note, Placement, PlacementWarning
@@ -44,7 +44,7 @@ AsRollback = Annotated[
 AsAssignment = Annotated[
     bool, option("--replica-assignment", "Print the assignment for kafka-topics --create.", OUTPUT)
 ]
-AllRows = Annotated[bool, option("--all", "Show all rows of long tables on a terminal.", OUTPUT)]
+AllRows = Annotated[bool, option("--all", "Show everything, also on a terminal.", OUTPUT)]
 SaveFile = Annotated[
     Path | None, file("--save", "Also save the result with its starting state, for podstripe apply.", OUTPUT)
 ]
@@ -108,6 +108,8 @@ class Result:
     """The codes of findings that the user asked for, which do not affect the exit code."""
     saved: Callable[[], str] = str
     """Returns the file of --save."""
+    shows_warnings: bool = False
+    """Whether the report has the answer's warnings. Otherwise they follow it."""
 
     @property
     def warnings(self) -> Sequence[PlacementWarning]:
@@ -193,11 +195,16 @@ def _show(run: Run, result: Result, all_rows: bool) -> None:
         notes = tuple(note for note in notes if note.code != "SIMILAR_LABELS")
     if result.report is not None and run.format is None:
         page = open_page(all_rows)
+        lines = note_lines(result.answer, notes, is_brief=page.is_brief)
+        # The notes are part of the screen. A wrapped line loses about a word.
+        page.room -= sum(len(line) // max((page.width or 0) - 10, 10) + 1 for line in lines) + bool(lines)
         with page.paged():
             result.report(page)
-            if notes or any(it.code != UNSHOWN for it in result.warnings):
-                page.lines([BLANK])
-            write_remarks(page, result.warnings, notes)
+            if not result.shows_warnings:
+                write_warnings(page, result.answer)
+            page.lines([BLANK] if lines else [])
+            for line in lines:
+                page.paragraph(line, Tone.QUIET)
         return
     text = result.text
     if stream := result.streams.get(run.format or ""):
@@ -208,4 +215,4 @@ def _show(run: Run, result: Result, all_rows: bool) -> None:
     if run.format != "--json":
         for remark in result.remarks:
             say(remark)
-    say_remarks(result.warnings, notes)
+    say_remarks(result.answer, notes)

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
-from ... import Cause, Finding, Note, PlacementWarning
+from ... import Cause, Finding, Note, Placement, PlacementWarning, Reassigned
+from ..._summary import UNSHOWN, few_per_code, graded_warnings
 from ..errors import CommandError
-from ..layout.page import Page, Tone, say
+from ..layout.page import BLANK, Page, Tone, say
 
 UNKNOWN_POD = "RULE_IGNORED"
 """The core's code for a rule whose pod has no broker."""
 
-UNSHOWN = "NO_ISOLATED_PARTITION"
-"""Most topics are shorter than the canary interval, which needs no action. The JSON result keeps this warning."""
+REPEATED = {"PARTITIONS_OFFLINE": "OFFLINE_PARTITION", "MIXED_REPLICATION_FACTORS": "MIXED_REPLICATION_FACTORS"}
+"""The notes that only repeat a finding, with its code."""
 
 
 def check_rules(warnings: Iterable[PlacementWarning | Cause | Finding | Note]) -> None:
@@ -22,22 +23,40 @@ def check_rules(warnings: Iterable[PlacementWarning | Cause | Finding | Note]) -
             raise CommandError(f"{warning.message} (pass --ignore-unknown-pod to allow this)")
 
 
-def write_remarks(page: Page, warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> None:
-    """Write them at the end of a report."""
-    for kind, line in _remarks(warnings, notes):
-        page.paragraph(f"{kind} {line}", Tone.WARNING if kind == "warning" else Tone.QUIET)
+def write_warnings(page: Page, answer: object) -> None:
+    """Writes the warnings of a placement, or of another result that has some. A terminal shows a few of each code."""
+    warnings = _warnings(answer)
+    lines = few_per_code(warnings) if page.is_brief else [_line(*it) for it in warnings]
+    page.lines([BLANK] if lines else [])
+    for line in lines:
+        page.paragraph(line, Tone.BAD if line.startswith("error") else Tone.WARNING)
 
 
-def say_remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> None:
-    """Write them to standard error, because standard output is for a program."""
-    for kind, line in _remarks(warnings, notes):
-        say(f"{kind} {line}")
+def note_lines(answer: object, notes: Iterable[Note], *, is_brief: bool = False) -> list[str]:
+    """Returns the notes that no warning repeats. If `is_brief`, no finding may repeat them either."""
+    warnings = _warnings(answer)
+    warned = {(code, message) for _, code, message in warnings}
+    repeated = {"TOPIC_EXISTS"} if any(code == "CREATION_REJECTED" and "exists" in it for code, it in warned) else set()
+    if is_brief:
+        found = {code for cause in getattr(answer, "causes", ()) for code in cause.findings}
+        repeated |= {note for note, code in REPEATED.items() if code in found}
+        # This one is only about Kafka's tool, for which a brief report has no recipe.
+        repeated |= {"SOURCE_BROKER_DOWN"} if isinstance(answer, Reassigned) else set()
+    shown = [it for it in notes if it.code not in repeated and (it.code, it.message) not in warned]
+    return [_line("note", it.code, it.message) for it in shown]
 
 
-def _remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> list[tuple[str, str]]:
-    """Returns the kind and text of each. A note that is also a warning is listed once."""
-    warnings = [it for it in warnings if it.code != UNSHOWN]
-    if any(it.code == "CREATION_REJECTED" and "exists" in it.message for it in warnings):
-        notes = [it for it in notes if it.code != "TOPIC_EXISTS"]
-    warned, noted = ([f"{it.code}: {it.message}" for it in remarks] for remarks in (warnings, notes))
-    return [("warning", line) for line in warned] + [("note", line) for line in noted if line not in warned]
+def say_remarks(answer: object, notes: Iterable[Note]) -> None:
+    """Writes the warnings and notes to standard error, because standard output is for a program."""
+    for line in [*(_line(*it) for it in _warnings(answer)), *note_lines(answer, notes)]:
+        say(line)
+
+
+def _warnings(answer: object) -> Sequence[tuple[str, str, str]]:
+    if isinstance(answer, Placement):
+        return graded_warnings(answer)
+    return [("warning", it.code, it.message) for it in getattr(answer, "warnings", ()) if it.code != UNSHOWN]
+
+
+def _line(kind: str, code: str, message: str) -> str:
+    return f"{kind} {code}: {message}"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, redirect_stdout
 from pathlib import Path
@@ -48,3 +49,11 @@ def written_to(path: Path | None, option: str = "--output") -> Iterator[None]:
             yield
     except OSError as error:
         raise CommandError(f"{option} {path}: {error.strerror}") from error
+
+
+def has_own_stderr() -> bool:
+    """Returns whether a hint on standard error stays out of the output that a program reads."""
+    try:
+        return sys.stderr.isatty() or not os.path.sameopenfile(sys.stdout.fileno(), sys.stderr.fileno())
+    except (AttributeError, OSError, ValueError):
+        return False

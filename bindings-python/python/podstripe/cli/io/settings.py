@@ -27,6 +27,11 @@ CONFIG = "PODSTRIPE_CONFIG"
 DEFAULT = Path("podstripe.toml")
 REPLACED_BY = {"--bootstrap-server": ("brokers",), "--snapshot": ("brokers", "bootstrap-server")}
 """The settings that an option on the command line replaces."""
+RULE_OPTIONS = (
+    *("--racks", "--pods", "--canary-name", "--canary-interval"),
+    *("--rule", "--rules", "--exempt-topic", "--exempt-prefix"),
+)
+RULE_SWITCHES = ("--exempt-internal-topics", "--disable-rack-aware")
 
 from_file: dict[str, str] = {}
 """The settings that come from the file. They stay out of the environment, which has the locale's encoding."""

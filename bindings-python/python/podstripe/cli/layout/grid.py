@@ -131,6 +131,12 @@ def bar(blocks: str, part: int, whole: int, width: int) -> str:
     return blocks[-1] * full + (blocks[rest - 1] if rest else "")
 
 
+def gauge(shades: str, before: float, after: float, whole: float, width: int) -> str:
+    """Returns a gauge of what is in use after a change, in which the added part has its own shade."""
+    kept, used = (min(round(part * width / (whole or 1)), width) for part in (min(before, after), after))
+    return shades[0] * kept + shades[1] * (used - kept) + shades[2] * (width - used)
+
+
 def counted(noun: str, count: int) -> str:
     """`1 broker`, `6 brokers`."""
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"

@@ -11,6 +11,7 @@ from typing import Protocol, TypeVar
 
 from .grid import GAP, Column, counted, fitted, heading, row, width_of, write_left_out
 from .page import Line, Page, Span, Tone
+from .window import Window
 
 Row = TypeVar("Row")
 Row_co = TypeVar("Row_co", covariant=True)
@@ -36,12 +37,13 @@ def write_listing(
     notable: Iterable[int] = (),
     sentence: Callable[[Row], Span] | None = None,
     about: str = "",
+    window: Window | None = None,
 ) -> None:
     """Write a table of the rows that the page's window shows. `notable` are indices of `rows`, ascending.
 
     `sentence` adds a last column that wraps if the page is too narrow.
     """
-    shown = list(page.window.shown(range(len(rows)), notable))
+    shown = list((window or page.window).shown(range(len(rows)), notable))
     picked = [row for places in shown for row in rows[places.start : places.stop]]
     every = list(columns(picked))
     sentences = [] if sentence is None else [sentence(row) for row in picked]
@@ -58,7 +60,7 @@ def write_listing(
     write_left_out(page, every, table)
     hidden = len(rows) - len(picked)
     if hidden:
-        page.paragraph(f"  {hidden} of {counted(noun, len(rows))} hidden; use --all to show them", Tone.QUIET)
+        page.paragraph(f"  {hidden} of {counted(noun, len(rows))} hidden{page.hint('them')}", Tone.QUIET)
 
 
 def _wrapped(text: str, width: int) -> list[str]:

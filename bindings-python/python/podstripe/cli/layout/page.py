@@ -78,6 +78,19 @@ class Page(Protocol):
     """The character of the rule below a heading; empty for no rule."""
     blocks: str
     """The characters of bars, from the thinnest to the full block; empty for no bars."""
+    shades: str
+    """The characters of a gauge: for what is in use, what a plan adds, and what is free."""
+    arrow: str
+    """The mark between a figure before a change and after it."""
+    shows_all: bool
+    """Whether --all is given."""
+    is_brief: bool
+    """Whether a report must fit one screen. That is so on a terminal without --all."""
+    room: int
+    """The lines that are left of that screen."""
+
+    def hint(self, what: str) -> str:
+        """Returns the end of a sentence that says how to see what a brief page leaves out."""
 
     def lines(self, lines: Iterable[Line]) -> None:
         """Write lines, without wrapping them."""
@@ -90,15 +103,25 @@ class Page(Protocol):
 
 
 A_SCREEN = Window(whole=50, head=30, notable=10, tail=5)
+SCREEN_LINES = 35
 
 
 def open_page(everything: bool) -> Page:
-    """Returns the page for standard output. Only a terminal shortens long tables, unless `everything` is set."""
+    """Returns the page for standard output. Only a terminal shortens a report, unless `everything` is set."""
     if sys.stdout.isatty():
         return Terminal(WHOLE if everything else A_SCREEN)
-    if os.environ.get("FORCE_COLOR") and not os.environ.get("NO_COLOR"):
-        return ColouredPipe(sys.stdout)
-    return Pipe(sys.stdout)
+    is_coloured = os.environ.get("FORCE_COLOR") and not os.environ.get("NO_COLOR")
+    pipe = ColouredPipe(sys.stdout) if is_coloured else Pipe(sys.stdout)
+    pipe.shows_all = everything
+    return pipe
+
+
+def open_log() -> Page:
+    """Returns the page for a command that changes a cluster. It has no --all, and its log has no end."""
+    page = open_page(False)
+    if isinstance(page, Terminal):
+        page.details = "--json"
+    return page
 
 
 class Pipe:
@@ -113,6 +136,11 @@ class Pipe:
     ellipsis = "..."
     rule = ""
     blocks = ""
+    shades = ""
+    arrow = "->"
+    shows_all = False
+    is_brief = False
+    room = sys.maxsize
 
     def __init__(self, out: TextIO) -> None:
         if reconfigure := getattr(out, "reconfigure", None):
@@ -126,6 +154,9 @@ class Pipe:
 
     def paragraph(self, text: str, tone: Tone = Tone.NORMAL) -> None:
         self._out.write(printable(text) + "\n")
+
+    def hint(self, what: str) -> str:
+        return ""
 
     def paged(self) -> AbstractContextManager[object]:
         return nullcontext()
@@ -156,12 +187,17 @@ class Terminal:
     """A terminal. rich detects its colours; NO_COLOR turns them off."""
 
     plain = False
+    details = "--all"
+    """The option that shows what this page leaves out."""
     _LINES_AT_ONCE = 200
 
     def __init__(self, window: Window) -> None:
         from rich.console import Console
 
         self.window = window
+        self.shows_all = window is WHOLE
+        self.is_brief = not self.shows_all
+        self.room = SCREEN_LINES if self.is_brief else sys.maxsize
         # rich keeps bold and dim under NO_COLOR; users expect no styling at all.
         colourless = bool(os.environ.get("NO_COLOR"))
         self._console: Console = Console(color_system=None if colourless else "auto", highlight=False)
@@ -173,6 +209,11 @@ class Terminal:
         self.ellipsis = "..." if ascii_only else "\N{HORIZONTAL ELLIPSIS}"
         self.rule = "-" if ascii_only else "\N{BOX DRAWINGS LIGHT HORIZONTAL}"
         self.blocks = "#" if ascii_only else "".join(chr(block) for block in range(0x258F, 0x2587, -1))
+        self.shades = "#+." if ascii_only else "\N{FULL BLOCK}\N{MEDIUM SHADE}\N{MIDDLE DOT}"
+        self.arrow = "->" if ascii_only else "\N{RIGHTWARDS ARROW}"
+
+    def hint(self, what: str) -> str:
+        return f"; {self.details} shows {what}"
 
     def lines(self, lines: Iterable[Line]) -> None:
         from rich.text import Text
@@ -182,6 +223,7 @@ class Terminal:
             for span in line:
                 block.append(span.text, span.tone.value)
             block.append("\n")
+            self.room -= 1
             if count % self._LINES_AT_ONCE == 0:
                 self._write(block)
                 block = Text()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import textwrap
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -23,22 +24,43 @@ class Fact(NamedTuple):
     tone: Tone = Tone.NORMAL
 
 
-def write_summary(page: Page, facts: Sequence[Fact]) -> None:
-    """Write a line for each fact. A sentence that is wider than the page wraps."""
-    page.lines(_lines(page, facts))
-
-
-def _lines(page: Page, facts: Sequence[Fact]) -> Iterator[Line]:
+def write_summary(page: Page, facts: Sequence[Fact], *, is_marked: bool = False) -> None:
+    """Writes a line for each fact. If `is_marked`, a shape in the margin repeats the colour of a problem."""
     width = max(len(fact.label) for fact in facts)
     for fact in facts:
-        text = printable(fact.sentence)
-        lines = [text]
-        if page.width is not None:
-            columns = max(page.width - width - len(GAP.text), NARROWEST)
-            lines = textwrap.wrap(text, columns, break_on_hyphens=False) or [""]
-        for at, line in enumerate(lines):
-            label = "" if at else fact.label
-            yield (Span(padded(label, width), Tone.TITLE), GAP, Span(line, fact.tone))
+        mark = page.marks[fact.tone] if fact.tone in (Tone.BAD, Tone.WARNING) else " "
+        label = Span(f"{mark} " * is_marked + padded(fact.label, width) + GAP.text, Tone.TITLE)
+        page.lines(hanging_lines(page, label, fact.sentence, fact.tone))
+
+
+def hanging_lines(page: Page, label: Span, sentence: str, tone: Tone = Tone.NORMAL) -> Iterator[Line]:
+    """Yields a sentence beside a label. If it is wider than the page, it wraps beside the label too."""
+    lines = [printable(sentence)]
+    indent = cell_len(label.text)
+    if page.width is not None:
+        lines = textwrap.wrap(lines[0], max(page.width - indent, NARROWEST), break_on_hyphens=False) or [""]
+    for at, line in enumerate(lines):
+        yield (Span(" " * indent) if at else label, Span(line, tone))
+
+
+def command_lines(page: Page, command: Sequence[str], indent: int) -> list[Line]:
+    """Returns a shell command that can be copied. On a terminal, it continues before an option that does not fit."""
+    pieces: list[str] = []
+    for argument in command:
+        if argument.startswith("-") or not pieces:
+            pieces.append(printable(shlex.quote(argument)))
+        else:
+            pieces[-1] += f" {printable(shlex.quote(argument))}"
+    lines: list[str] = []
+    for piece in pieces:
+        if not lines:
+            lines.append(" " * indent + piece)
+        elif page.width is None or cell_len(f"{lines[-1]} {piece} \\") <= page.width:
+            lines[-1] += f" {piece}"
+        else:
+            lines[-1] += " \\"
+            lines.append(" " * (indent + 4) + piece)
+    return [(Span(line, Tone.TITLE),) for line in lines]
 
 
 def write_title(page: Page, title: str, remark: str = "") -> None:

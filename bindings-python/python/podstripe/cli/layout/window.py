@@ -35,3 +35,12 @@ class Window:
 
 
 WHOLE = Window(whole=sys.maxsize, head=0, notable=0, tail=0)
+
+FEWEST_ROWS = 6
+
+
+def window_of(rows: int) -> Window:
+    """Returns a window for a table that may have this many lines, including the marks of gaps."""
+    rows = max(rows, FEWEST_ROWS)
+    notable = max((rows - 3) // 4, 1)
+    return Window(whole=rows, head=rows - 2 - 2 * notable, notable=notable, tail=1)

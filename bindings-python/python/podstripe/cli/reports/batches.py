@@ -5,24 +5,23 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from ... import Batch, Batches
+from ... import Batch, Batches, Cluster
 from ..layout.byte_counts import size_cell
+from ..layout.durations import timed
 from ..layout.grid import Column, counted
 from ..layout.listing import numbers, write_listing
 from ..layout.page import BLANK, Page, Span, Tone
-from .impact import timed
-from .sections.disks import write_disks
-from .sections.findings import verdict_line, write_findings, write_not_checked
-from .sections.next_steps import write_steps
+from .sections.broker_table import write_brokers
+from .sections.findings import write_problems
+from .sections.next_steps import kafka_recipe, next_step, write_recipe
 
 
 def write_batches(
     page: Page,
+    cluster: Cluster,
     answer: Batches,
     files: Sequence[tuple[Path, Path]],
     throttle: int | None,
-    *,
-    is_validated: bool,
     server: str | None,
 ) -> None:
     """Write a row for each batch, what is wrong with the plan, and how to execute the files."""
@@ -36,17 +35,13 @@ def write_batches(
         write_listing(page, rows, lambda picked: _columns(page, picked), noun="batch")
     else:
         page.paragraph("nothing to change", Tone.TITLE)
-    write_disks(page, answer.disks)
-    if any(answer.counts.values()):
-        page.lines([BLANK, (verdict_line(answer),), BLANK])
-        write_findings(page, answer)
-    if is_validated and answer.not_checked:
-        page.lines([BLANK])
-        write_not_checked(page, answer.not_checked)
+    write_problems(page, answer, answer.not_checked if cluster.brokers else ())
+    write_brokers(page, cluster, disks=answer.disks)
     if files:
-        plan, rollback = map(str, files[0])
-        following = ["run the next batch once --verify reports this one complete"] if len(files) > 1 else []
-        write_steps(page, plan, rollback, throttle, answer.notes, server=server, then=following)
+        # The files are for Kafka's tool, because apply paces a whole plan by itself.
+        write_recipe(page, kafka_recipe(str(files[0][0]), str(files[0][1]), throttle, answer.notes, server))
+    if len(files) > 1:
+        page.lines(next_step(page, "run the next batch once --verify reports this one complete"))
 
 
 def _columns(page: Page, rows: Sequence[tuple[int, Batch]]) -> list[Column]:

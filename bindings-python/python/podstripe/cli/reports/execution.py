@@ -1,30 +1,33 @@
-"""The reports of `podstripe apply`, `deploy` and `probe`, written step by step."""
+"""The log of `podstripe apply`, and what it shares with those of `deploy` and `probe`."""
 
 from __future__ import annotations
 
 import json
 import sys
 import time
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Generic, TypeVar
 
-from ... import ApplyStep, DeployStep, Impact, ProbeStep
+from ... import ApplyStep, Cluster, DeployStep, Impact, ProbeStep
 from ..layout.byte_counts import size_text
-from ..layout.listing import ids
-from ..layout.page import BLANK, Tone, open_page, say, write_bytes
+from ..layout.durations import timed
+from ..layout.page import BLANK, Tone, open_log, write_bytes
 from ..layout.summary import Fact, write_summary
-from .impact import cost_facts, timed
-from .rollout import write_restart_steps
-from .sections.disks import write_disks
-from .sections.evidence import TONES as VERDICT_TONES, hold_options, write_differences, write_evidence, write_warnings
-from .sections.findings import verdict_line, write_findings, write_not_checked
+from .sections.broker_table import write_brokers
+from .sections.findings import write_not_checked, write_problems
+from .sections.overview import facts
 
 Step = TypeVar("Step", ApplyStep, DeployStep, ProbeStep)
-ProbedStep = TypeVar("ProbedStep", DeployStep, ProbeStep)
 CheckedStep = ApplyStep | DeployStep
 
-HEARTBEAT_SECONDS = 15
+JSON_HEARTBEAT_SECONDS = 15
+FIGURES_SECONDS = 60
+"""The time after which a line is written again for its new figures."""
+SILENCE_SECONDS = 300
+"""The longest silence. Some CI systems end a job that writes nothing."""
+PROGRESS_STEPS = 20
+"""The number of lines in which `apply` reports the partitions that are done."""
 INDENT = " " * len("00:00:00  ")
 TONES = {"done": Tone.GOOD, "waiting": Tone.WARNING, "stopped": Tone.BAD, "rejected": Tone.BAD}
 DRIVER_FIELDS = ("memory", "watching", "baseline", "inspecting")
@@ -43,14 +46,17 @@ CONSENT = {
 """The option that lifts each error."""
 
 
-class _Log(Generic[Step]):
-    """Writes a line when the state changes, and now and then while it does not."""
+class Log(Generic[Step]):
+    """Writes a line when the state changes, and rarely while it does not."""
 
     def __init__(self, as_json: bool) -> None:
         self.last: Step | None = None
         """The latest step of the run, once it has begun."""
-        self._as_json, self._page = as_json, open_page(False)
-        self._shown: tuple[object, float] = (None, 0)
+        self._as_json = as_json
+        self._page = open_log()
+        self._state: object = None
+        self._line = ""
+        self._written_at = 0.0
 
     def _describe(self, step: Step) -> tuple[object, str]:
         """Returns what counts as a change of state, and the line."""
@@ -59,21 +65,27 @@ class _Log(Generic[Step]):
     def write_progress(self, step: Step) -> None:
         """Writes a step of a run in progress."""
         self.last = step
-        (state, line), now = self._describe(step), time.monotonic()
-        has_actions = self._as_json and not isinstance(step, ProbeStep) and bool(step.actions)
-        if state != self._shown[0] or now - self._shown[1] >= HEARTBEAT_SECONDS or has_actions:
-            self._shown = state, now
+        state, line = self._describe(step)
+        silence = time.monotonic() - self._written_at
+        is_new = state != self._state
+        if self._as_json:
+            has_actions = not isinstance(step, ProbeStep) and bool(step.actions)
+            is_due = has_actions or silence >= JSON_HEARTBEAT_SECONDS
+        else:
+            is_due = silence >= (SILENCE_SECONDS if line == self._line else FIGURES_SECONDS)
+        if is_new or is_due:
             if not self._wrote_json(step):
-                self._page.paragraph(f"{time.strftime('%H:%M:%S')}  {line}", TONES.get(step.status, Tone.NORMAL))
-                self._write_details(step)
-                sys.stdout.flush()
-        self._write_news(step)
+                self._write_line(line if is_new or line != self._line else "no change", TONES.get(step.status))
+            self._state, self._line, self._written_at = state, line, time.monotonic()
+        if not self._as_json:
+            self._write_news(step, is_slow=is_due and not is_new)
+        sys.stdout.flush()
 
-    def _write_news(self, step: Step) -> None:
-        """Writes what a step in progress is the first to show, even if its line is not written."""
+    def _write_line(self, line: str, tone: Tone | None) -> None:
+        self._page.paragraph(f"{time.strftime('%H:%M:%S')}  {line}", tone or Tone.NORMAL)
 
-    def _write_details(self, step: Step) -> None:
-        """Writes what follows the line of a step in progress."""
+    def _write_news(self, step: Step, *, is_slow: bool) -> None:
+        """Writes what a step in progress is the first to show. `is_slow` is whether the state has lasted long."""
 
     def _wrote_json(self, step: Step) -> bool:
         if self._as_json:
@@ -84,9 +96,7 @@ class _Log(Generic[Step]):
         return self._as_json
 
     def _write_findings(self, step: CheckedStep) -> None:
-        if step.findings:
-            self._page.lines([BLANK, (verdict_line(step),), BLANK])
-            write_findings(self._page, step)
+        write_problems(self._page, step, ())
         # With brokers, that code means that the canary pod is down, which no option lifts.
         errors = (row for row in step.findings if not (row.code == "CANARY_NOT_DEPLOYED" and row.brokers))
         # A new placement follows the rule at no cost.
@@ -94,39 +104,54 @@ class _Log(Generic[Step]):
         for code in dict.fromkeys(row.code for row in errors if row.severity == "error" and row.code in liftable):
             self._page.paragraph(f"{code}: pass {CONSENT[code]}", Tone.QUIET)
 
+    def _message(self, step: Step) -> str:
+        """Returns the message of the last step."""
+        return step.message
+
     def write_end(self, step: Step) -> None:
         """Writes the last step."""
         if not self._wrote_json(step):
             # Only a dry run ends on a step in progress.
             status = "would resume" if step.status in ("running", "waiting") else step.status
-            self._page.paragraph(f"{status}: {step.message}", TONES.get(step.status, Tone.TITLE))
+            self._page.paragraph(f"{status}: {self._message(step)}", TONES.get(step.status, Tone.TITLE))
             if not isinstance(step, ProbeStep):
                 self._write_findings(step)
 
 
-class ApplyLog(_Log[ApplyStep]):
-    """The report of `apply`."""
+class ApplyLog(Log[ApplyStep]):
+    """The log of `apply`."""
 
-    def write_review(self, step: ApplyStep, costs: Impact | None, throttle: int | None, rollback: Path) -> None:
-        """Writes what the plan will do."""
+    _problems: frozenset[str] = frozenset()
+
+    def write_review(
+        self, step: ApplyStep, cluster: Cluster, costs: Impact | None, throttle: int | None, rollback: Path
+    ) -> None:
+        """Writes what the plan or the placement will do."""
         if self._wrote_json(step):
             return
         page = self._page
-        page.paragraph(f"plan: {step.message}", Tone.TITLE)
+        page.paragraph(f"{'placement' if step.is_creation else 'plan'}: {step.message}", Tone.TITLE)
         if costs is not None:
-            facts = [*cost_facts(page, costs, throttle), Fact("rollback", f"will be saved as {rollback}")]
+            lines = [*facts(page, costs.overview.lines), Fact("rollback", f"will be saved as {rollback}")]
             if throttle is None and costs.moves.replica_adds:
-                facts.append(Fact("throttle", "none, so copying competes with clients; see --throttle", Tone.WARNING))
+                lines.append(Fact("throttle", "none, so copying competes with clients; see --throttle", Tone.WARNING))
             page.lines([BLANK])
-            write_summary(page, facts)
+            write_summary(page, lines, is_marked=True)
+        self._write_findings(step)
         write_not_checked(page, step.not_checked)
         if costs is not None:
-            write_disks(page, step.disks)
-        self._write_findings(step)
+            write_brokers(page, cluster, disks=step.disks, lines_below=2)
         page.lines([BLANK])
 
     def _describe(self, step: ApplyStep) -> tuple[object, str]:
-        return (step.progress.done, step.message), f"{', '.join(self._figures(step))}: {step.message}"
+        progress = step.progress
+        line = f"{', '.join(self._figures(step))}: {step.message}"
+        if self._as_json:
+            return (progress.done, step.message), line
+        # While moves run, the message changes with every one that starts or ends.
+        is_moving = step.status == "running" and progress.done < progress.partitions
+        part = progress.done * PROGRESS_STEPS // max(progress.partitions, 1)
+        return (part, None if is_moving else step.message), line
 
     def _figures(self, step: ApplyStep) -> Iterator[str]:
         progress = step.progress
@@ -138,152 +163,17 @@ class ApplyLog(_Log[ApplyStep]):
         if progress.seconds_left and step.status == "running":
             yield f"about {timed(progress.seconds_left)}"
 
-    def _write_details(self, step: ApplyStep) -> None:
-        sizes = []
-        for move in step.progress.slowest:
-            name = f"{move.topic}-{move.partition}"
-            if move.problem is not None and not step.message.endswith(f"{name}: {move.problem}"):
-                self._page.paragraph(f"{INDENT}{name}: {move.problem}", Tone.WARNING)
-            elif move.problem is None and move.bytes_left:
-                sizes.append(f"{name} ({size_text(self._page, move.bytes_left)} left)")
-        if sizes:
+    def _write_news(self, step: ApplyStep, *, is_slow: bool) -> None:
+        moves = {f"{move.topic}-{move.partition}": move for move in step.progress.slowest}
+        problems = [f"{name}: {move.problem}" for name, move in moves.items() if move.problem is not None]
+        for problem in problems:
+            if problem not in self._problems and not self._line.endswith(problem):
+                self._page.paragraph(f"{INDENT}{problem}", Tone.WARNING)
+        self._problems = frozenset(problems)
+        sizes = [
+            f"{name} ({size_text(self._page, move.bytes_left)} left)"
+            for name, move in moves.items()
+            if move.problem is None and move.bytes_left
+        ]
+        if sizes and is_slow:
             self._page.paragraph(f"{INDENT}slowest: {', '.join(sizes)}", Tone.QUIET)
-
-
-class _ProbedLog(_Log[ProbedStep]):
-    """A log with the probe's table."""
-
-    _table_at = 0.0
-    _warned: Collection[str] = ()
-    _changed: frozenset[str] = frozenset()
-    _cautioned: frozenset[str] = frozenset()
-
-    def _write_news(self, step: ProbedStep) -> None:
-        self._write_comparison(step)
-
-    def _write_comparison(self, step: ProbedStep, *, is_final: bool = False) -> None:
-        if (comparison := step.comparison) is None or self._as_json:
-            return
-        differences = [it for it in comparison.differences if is_final or not self._changed.issuperset(it.names)]
-        write_differences(self._page, differences)
-        write_warnings(self._page, [it for it in comparison.warnings if is_final or it not in self._cautioned])
-        if is_final:
-            write_not_checked(self._page, comparison.not_checked)
-        self._changed = self._changed.union(*(it.names for it in differences))
-        self._cautioned = frozenset(comparison.warnings)
-        sys.stdout.flush()
-
-    def _write_details(self, step: ProbedStep) -> None:
-        # The commands write to the same terminal, so the table is repeated rather than redrawn.
-        rows = () if step.evidence is None else step.evidence.brokers
-        has_figures = any(row.figures.samples for row in rows) if step.probing else bool(rows and step.watching)
-        if has_figures and time.monotonic() - self._table_at >= HEARTBEAT_SECONDS - 1:
-            self._write_table(step)
-
-    def _write_table(self, step: ProbedStep, *, is_final: bool = False) -> None:
-        if step.evidence is not None and not self._as_json:
-            self._table_at = time.monotonic()
-            write_evidence(self._page, step.evidence)
-            # A warning is shown when it appears, and again before a decision.
-            write_warnings(
-                self._page, [it for it in step.evidence.warnings or () if is_final or it not in self._warned]
-            )
-            self._warned = step.evidence.warnings or ()
-
-    def _describe(self, step: ProbedStep) -> tuple[object, str]:
-        return step.message, step.message + (f", {timed(step.seconds_left)} left" if step.seconds_left else "")
-
-
-class ProbeLog(_ProbedLog[ProbeStep]):
-    """The report of `probe`."""
-
-    def write_end(self, step: ProbeStep, saved: Path | None = None) -> None:
-        """Writes the figures and the verdict, or that the baseline is `saved`."""
-        if self._wrote_json(step):
-            return
-        if step.baseline is not None:
-            self._write_comparison(step)
-            return self._page.paragraph(f"saved {saved}: {step.message}", Tone.GOOD)
-        if step.evidence.brokers:
-            self._write_table(step, is_final=True)
-        self._write_comparison(step, is_final=True)
-        verdict = "good" if step.status == "done" else "bad" if step.evidence.status == "bad" else "inconclusive"
-        self._page.paragraph(f"{verdict}: {step.message}", VERDICT_TONES[verdict])
-        if verdict == "inconclusive" and (options := hold_options(step.evidence, step.comparison)):
-            say(f"if {_excuse(options)}, run the same command with {options}")
-
-
-class DeployLog(_ProbedLog[DeployStep]):
-    """The report of `deploy`."""
-
-    _held = ""
-    _handed_back: str | None = None
-
-    def _describe(self, step: DeployStep) -> tuple[object, str]:
-        state, line = super()._describe(step)
-        # A JSON reader gets the step on which a comparison or a hand-back has changed.
-        return (state, step.comparison, step.hand_back) if self._as_json else state, line
-
-    def _write_hand_back(self, step: DeployStep, *, is_final: bool = False) -> None:
-        # An undo changes the report with each broker.
-        is_repeated = step.is_undoing and self._handed_back is not None
-        if step.hand_back is None or self._as_json or (is_repeated and not is_final):
-            return
-        if is_final or step.hand_back.message != self._handed_back:
-            self._handed_back = step.hand_back.message
-            self._page.paragraph(f"leadership: {step.hand_back.message}", Tone.WARNING)
-            sys.stdout.flush()
-
-    def write_progress(self, step: DeployStep) -> None:
-        """Also says how to end a hold, when it begins."""
-        super().write_progress(step)
-        self._write_hand_back(step)
-        if step.hand_back is None and not step.actions and not step.is_undoing:
-            self._handed_back = None
-        held = hold_options(step.evidence, step.comparison) if step.status == "waiting" else ""
-        if held and held != self._held:
-            _say_choices(held, "press Ctrl-C and ")
-        self._held = held
-
-    def write_review(self, step: DeployStep, *, canary_only: bool = False) -> None:
-        """Writes what the deployment will do next."""
-        if self._wrote_json(step):
-            return
-        self._write_table(step, is_final=True)
-        self._write_comparison(step, is_final=True)
-        self._write_hand_back(step, is_final=True)
-        self._page.paragraph(step.message if step.awaits_promotion else f"plan: {step.message}", Tone.TITLE)
-        if not step.awaits_promotion:
-            if canary_only:
-                self._page.paragraph("--canary-only: this run ends after the soak, before the other brokers")
-            write_restart_steps(self._page, step.steps)
-            self._write_findings(step)
-            self._page.lines([BLANK])
-
-    def write_end(self, step: DeployStep) -> None:
-        """Also writes the evidence, and lists the brokers by build unless all have the new one."""
-        self._write_table(step, is_final=True)
-        self._write_comparison(step, is_final=step.status != "done")
-        self._write_hand_back(step, is_final=True)
-        super().write_end(step)
-        if step.deployed and step.status != "done" and not self._as_json:
-            builds = {
-                "new build": [id for id in step.deployed if id not in step.unconfirmed],
-                "unknown build": step.unconfirmed,
-                "old build": step.remaining,
-            }
-            write_summary(self._page, [Fact(label, ids(brokers)) for label, brokers in builds.items() if brokers])
-        if step.status == "stopped" and self._held:
-            _say_choices(self._held)
-        elif step.hand_back is not None and step.hand_back.reordered:
-            first = f"repair broker {ids(step.hand_back.brokers)}, and then " if step.hand_back.brokers else ""
-            say(f"to restore the replica order, {first}run deploy --cancel with the same journal")
-
-
-def _excuse(options: str) -> str:
-    return "the change is intended" if "--accept-change=" in options else "the build is not the cause"
-
-
-def _say_choices(options: str, first: str = "") -> None:
-    say(f"to undo the deployment, {first}run the same command with --cancel, and with --undo COMMAND if it has none")
-    say(f"to go on, if {_excuse(options)}, {first}run the same command with {options}")

@@ -4,71 +4,100 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ... import Broker, ExistingTopic, Exposure, Placement, TopicPlacement
+from ... import Cluster, ExistingTopic, Exposure, Placement, TopicPlacement
+from ..._summary import graded_warnings, placement_headline
+from ..framework.warnings import write_warnings
 from ..layout.grid import Column, counted
 from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
-from ..layout.summary import write_title
+from ..layout.summary import Fact, write_summary, write_title
+from ..layout.window import FEWEST_ROWS, Window, window_of
+from .sections.broker_table import FRAME_LINES, load_changes, write_brokers
 from .sections.brokers import Roster, cluster_line
 from .sections.differences import write_commands
 from .sections.findings import write_not_checked
-from .sections.load import write_balance, write_load
+from .sections.next_steps import apply_step, next_step
 from .sections.partitions import PartitionTable
 
+TABLE_LINES = 5
+"""A blank line, a title, the headings with their rule, and a footnote."""
+BROKER_ROWS = 6
+"""The rows that the table of partitions leaves to that of brokers."""
 MOST_TOPICS = 20
 """A report of more topics has one row for all of the same shape."""
 MOST_NAMES = 3
 
 
-def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement, commands: Sequence[str] = ()) -> None:
-    """The partitions of each topic, what each broker carries, how much of each topic a pod can hurt, the remarks."""
+def write_placement(
+    page: Page,
+    cluster: Cluster,
+    placement: Placement,
+    commands: Sequence[str],
+    saved_as: str | None,
+    server: str | None,
+) -> None:
+    """Writes what is placed, the warnings, the partitions or topics, the brokers, and what to run next."""
     topics = list(placement.topics.values())
-    loads = placement.load
-    isolated = {exposure.pod for topic in topics for exposure in topic.exposure}
-    roster = Roster(page, loads, isolated)
-
-    page.paragraph(cluster_line(brokers))
-    if placement.existing is not None:
-        _write_changes(page, topics, placement.existing)
-        write_commands(page, commands)
-    if placement.existing is not None and not topics:
-        return
-    detailed = topics if placement.existing is None or len(topics) == 1 else []
-    for topic in detailed:
-        parts = Span(f"  replicas: {roster.parts}", Tone.QUIET)
-        page.lines([BLANK, (Span(topic.name, Tone.TITLE), Span(f": {_size(topic)}"), parts)])
-        PartitionTable(page, roster, topic).write()
-
-    if placement.balance is None:
-        write_load(page, loads, brokers, isolated, "per broker")
-    else:
-        write_balance(page, placement.balance, brokers, isolated)
-
-    page.lines([BLANK])
-    podless = sum(broker.pod is None for broker in brokers)
-    for topic in detailed:
-        for exposure in topic.exposure:
-            page.paragraph(f"{page.isolated} {_reach(topic, exposure, podless)}", Tone.ISOLATED)
-    if placement.existing is None and any(topic.start_partition for topic in topics):
-        page.paragraph("adding partitions changes the partition of existing keys")
+    is_listed = placement.existing is not None or (len(topics) > 1 and page.is_brief)
+    detailed = topics if len(topics) == 1 or not is_listed else []
+    page.paragraph(placement_headline(placement), Tone.TITLE)
+    if topics:
+        page.lines([BLANK])
+        write_summary(page, _facts(cluster, placement, detailed), is_marked=True)
+    write_warnings(page, placement)
     if any(topic.partition_bytes for topic in topics):
         write_not_checked(page, placement.not_checked)
-    if placement.balance is None:
-        page.paragraph(f"seed {placement.seed}: the same seed gives the same placement")
+    write_commands(page, commands)
+    if any(severity == "error" for severity, _, _ in graded_warnings(placement)):
+        end = next_step(page, "resolve the errors and place again; apply would reject this placement")
     else:
-        page.paragraph(f"seed {placement.seed}: balanced by load, which is not the controller's placement")
+        end = apply_step(page, saved_as, server, seed=placement.seed)
+    if is_listed:
+        _write_changes(page, topics, placement.existing or (), _window(page, len(end)))
+    if not topics:
+        return
+    roster = Roster(page, placement.load, {exposure.pod for topic in topics for exposure in topic.exposure})
+    for topic in detailed if page.room - len(end) >= TABLE_LINES + FEWEST_ROWS else ():
+        window = _window(page, len(end))
+        legend = f"; {page.isolated} marks an isolated partition" if topic.exposure else ""
+        write_title(page, topic.name, f"each replica shows its {roster.parts}{legend}")
+        PartitionTable(page, roster, topic).write(window)
+    if (balance := placement.balance) is None:
+        write_brokers(page, cluster, load_changes(placement.load, placement.load), prefix="new ", lines_below=len(end))
+    else:
+        write_brokers(page, cluster, load_changes(balance.before, balance.after), balance.disks, lines_below=len(end))
+    page.lines(end)
 
 
-def _write_changes(page: Page, topics: Sequence[TopicPlacement], existing: Sequence[ExistingTopic]) -> None:
+def _window(page: Page, lines_below: int) -> Window:
+    """Returns the window of a table that the brokers and `lines_below` follow."""
+    rows = page.room - TABLE_LINES - FRAME_LINES - BROKER_ROWS - lines_below
+    return window_of(rows) if page.is_brief else page.window
+
+
+def _facts(cluster: Cluster, placement: Placement, detailed: Sequence[TopicPlacement]) -> list[Fact]:
+    podless = sum(broker.pod is None for broker in cluster.brokers)
+    how = "as Kafka's controller would" if placement.balance is None else "on the least loaded brokers"
+    facts = [Fact("cluster", cluster_line(cluster.brokers)), Fact("placed", f"{how}, with seed {placement.seed}")]
+    for topic in detailed:
+        facts += [Fact("isolation", _reach(topic, it, podless), Tone.ISOLATED) for it in topic.exposure]
+    if placement.existing is None and any(topic.start_partition for topic in placement.topics.values()):
+        facts.append(Fact("keys", "adding partitions changes the partition of existing keys", Tone.WARNING))
+    return facts
+
+
+def _write_changes(
+    page: Page, topics: Sequence[TopicPlacement], existing: Sequence[ExistingTopic], window: Window
+) -> None:
     """Writes what becomes of the topics of a file."""
     grown = sum(topic.start_partition > 0 for topic in topics)
-    counts = f"{len(topics) - grown} to create, {grown} to grow, {len(existing) - grown} left alone"
-    write_title(page, "topics", counts)
+    counts = {"to create": len(topics) - grown, "to grow": grown, "left alone": len(existing) - grown}
+    write_title(page, "topics", ", ".join(f"{count} {what}" for what, count in counts.items() if count > 0))
     groups: dict[object, list[TopicPlacement]] = {}
     for topic in topics:
         groups.setdefault(_shape(topic) if len(topics) > MOST_TOPICS else topic.name, []).append(topic)
     if topics:
-        write_listing(page, list(groups.values()), _change_columns, noun="row")
+        write_listing(page, list(groups.values()), _change_columns, noun="row", window=window)
 
 
 def _shape(topic: TopicPlacement) -> tuple[object, ...]:
@@ -93,13 +122,6 @@ def _change_columns(groups: Sequence[Sequence[TopicPlacement]]) -> list[Column]:
         Column(heading, [Span(str(row[at] or "")) for row in rows], right=heading not in ("topic", "change"))
         for at, heading in enumerate(headings)
     ]
-
-
-def _size(topic: TopicPlacement) -> str:
-    partitions = counted("partition", topic.partitions)
-    if topic.start_partition:
-        partitions = f"{topic.partitions} new partitions starting at {topic.start_partition}"
-    return f"{partitions}, replication factor {topic.replication_factor}"
 
 
 def _reach(topic: TopicPlacement, exposure: Exposure, podless: int) -> str:

@@ -10,7 +10,7 @@ from ..layout.grid import Column, counted, write_table
 from ..layout.listing import numbers, without_repeats, write_listing
 from ..layout.page import Page, Span, Tone, printable
 from ..layout.summary import write_title
-from .sections.findings import write_verdict
+from .sections.findings import verdict_line, write_problems
 from .sections.shares import each, extent, name_cell, percent_cell, share_columns
 from .sections.what_if import write_what_if
 
@@ -20,7 +20,8 @@ OUTCOMES = {"confined": Tone.GOOD, "spills": Tone.WARNING, "fails": Tone.BAD}
 
 def write_preflight(page: Page, report: Preflight) -> None:
     """Write the report; empty parts are left out."""
-    write_verdict(page, report, report.not_checked)
+    page.lines([(verdict_line(report),)])
+    write_problems(page, report, report.not_checked)
     ruled = {pod.pod for pod in report.pods if pod.has_rule}
     if report.pods:
         write_title(page, "pods")

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from ... import PublishStep
-from ..layout.page import BLANK, Tone, open_page, write_bytes
+from ..layout.page import BLANK, Tone, open_log, write_bytes
 
 
 class PublishLog:
     """Writes the change before the question, and the outcome after it."""
 
     def __init__(self, as_json: bool) -> None:
-        self._as_json, self._page = as_json, open_page(False)
+        self._as_json, self._page = as_json, open_log()
 
     def write_review(self, step: PublishStep) -> None:
         """Writes what will change."""

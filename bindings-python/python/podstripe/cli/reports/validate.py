@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-
-from ... import Broker, Validation
+from ... import Cluster, Validation
 from ..layout.page import Page
-from .sections.disks import write_disks
-from .sections.findings import write_verdict
-from .sections.load import write_load
+from .sections.broker_table import load_changes, write_brokers
+from .sections.findings import write_problems
+from .sections.next_steps import apply_step
+from .sections.overview import write_overview
 
 
-def write_validation(page: Page, checked: Validation, brokers: Sequence[Broker], isolated: Collection[str]) -> None:
-    """Write what was found, and the load of each broker."""
-    write_verdict(page, checked, checked.not_checked)
-    write_load(page, checked.load, brokers, isolated, "per broker, from the plan only")
-    write_disks(page, checked.disks)
+def write_validation(page: Page, checked: Validation, cluster: Cluster, file: str | None, server: str | None) -> None:
+    """Writes the verdict, what the plan changes, the findings and the brokers. `file` is that of the plan."""
+    write_overview(page, checked.overview, checked.counts)
+    write_problems(page, checked, checked.not_checked)
+    end = [] if file is None or checked.counts["error"] else apply_step(page, file, server)
+    if checked.brokers:
+        write_brokers(page, cluster, checked.brokers, checked.disks, lines_below=len(end))
+    else:
+        changes = load_changes(checked.load, checked.load)
+        write_brokers(page, cluster, changes, checked.disks, prefix="planned ", lines_below=len(end))
+    page.lines(end)

@@ -42,17 +42,16 @@ class Roster:
     @property
     def parts(self) -> str:
         """What a broker's cell holds, in order."""
-        rack = " rack" if self.has_racks else ""
-        pod = " pod" if self.has_pods else ""
-        return f"broker{rack}{pod}"
+        parts = ["broker", *["rack"] * self.has_racks, *["pod"] * self.has_pods]
+        return " and ".join(parts).replace(" and ", ", ", len(parts) - 2)
 
     def rack(self, load: BrokerLoad) -> Span:
         """A broker's rack."""
-        return Span(self._name(load.rack), Tone.QUIET)
+        return Span(short_name(self._page, load.rack), Tone.QUIET)
 
     def pod(self, load: BrokerLoad) -> Span:
         """A broker's pod, highlighted if it is isolated."""
-        return Span(self._name(load.pod), Tone.ISOLATED if load.pod in self._isolated else Tone.NORMAL)
+        return Span(short_name(self._page, load.pod), Tone.ISOLATED if load.pod in self._isolated else Tone.NORMAL)
 
     def cell(self, broker: int, tone: Tone = Tone.NORMAL) -> Line:
         """A broker as a cell of fixed width after a gap, the id in the tone asked for."""
@@ -76,14 +75,15 @@ class Roster:
             spans.append(Span(" " + padded(pod.text, self._pod_width), pod.tone))
         return tuple(spans)
 
-    def _name(self, name: str | None) -> str:
-        if name is None:
-            return NONE
-        shown = printable(name)
-        if self._page.width is None:
-            return shown
-        width = min(max((self._page.width - 40) // 2, SHORTEST_CUT), LONGEST_CUT)
-        return cut(shown, width, self._page.ellipsis)
+
+def short_name(page: Page, name: str | None) -> str:
+    """Returns the name of a rack or pod, which a terminal cuts if it is long."""
+    if name is None:
+        return NONE
+    shown = printable(name)
+    if page.width is None:
+        return shown
+    return cut(shown, min(max((page.width - 40) // 2, SHORTEST_CUT), LONGEST_CUT), page.ellipsis)
 
 
 def state(broker: Broker) -> str:
@@ -101,7 +101,8 @@ def cluster_line(brokers: Sequence[Broker]) -> str:
     racks = {broker.rack for broker in brokers}
     pods = {broker.pod for broker in brokers}
     named = counted("rack", len(racks - {None, UNKNOWN}))
-    of_racks = "racks unknown" if racks == {UNKNOWN} else named
+    parts = ["racks unknown"] if racks == {UNKNOWN} else [named] if racks - {None, UNKNOWN} else []
+    parts += [counted("pod", len(pods - {None}))] if pods - {None} else []
     states = Counter(filter(None, map(state, brokers)))
     of_states = "".join(f", {count} {name}" for name, count in sorted(states.items()))
-    return f"{counted('broker', len(brokers))}{of_states}; {of_racks}; {counted('pod', len(pods - {None}))}"
+    return "; ".join([f"{counted('broker', len(brokers))}{of_states}", *parts])

@@ -8,8 +8,10 @@ from typing import NamedTuple
 
 from .... import ExistingTopic
 from ...layout.grid import GAP
-from ...layout.page import Page, Span, printable
+from ...layout.page import Page, Span, Tone, printable
 from ...layout.summary import write_title
+
+MAX_COMMANDS = 5
 
 
 class Arguments(NamedTuple):
@@ -49,4 +51,7 @@ def write_commands(page: Page, commands: Sequence[str]) -> None:
     """Writes each command on one line, so that it can be copied."""
     if commands:
         write_title(page, "to resolve the differences", "podstripe does not run these")
-        page.lines([(GAP, Span(printable(command))) for command in commands])
+        shown = commands[:MAX_COMMANDS] if page.is_brief else commands
+        page.lines([(GAP, Span(printable(command))) for command in shown])
+        if len(shown) < len(commands):
+            page.paragraph(f"  and {len(commands) - len(shown)} more{page.hint('them')}", Tone.QUIET)

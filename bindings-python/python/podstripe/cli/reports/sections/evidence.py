@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable
 
 from .... import BrokerComparison, ConfigDifference, ProbedBroker, ProbeVerdict
@@ -60,12 +59,12 @@ def write_differences(page: Page, differences: Iterable[ConfigDifference]) -> No
         page.paragraph(f"{brokers}: {it.message}", Tone.WARNING if it.is_dangerous else Tone.NORMAL)
 
 
-def hold_options(verdict: ProbeVerdict | None, comparison: BrokerComparison | None) -> str:
-    """Returns the options that end a hold, quoted for a shell, or an empty text without a hold."""
+def hold_options(verdict: ProbeVerdict | None, comparison: BrokerComparison | None) -> list[str]:
+    """Returns the options that end a hold, or none without a hold."""
     if comparison is not None and comparison.held:
-        return shlex.join(f"--accept-change={name}" for name in comparison.held)
+        return [f"--accept-change={name}" for name in comparison.held]
     names = verdict.traffic.held or () if verdict is not None and verdict.traffic is not None else ()
-    return shlex.join(f"--disregard={name}" for name in names)
+    return [f"--disregard={name}" for name in names]
 
 
 def _millis(latency: int | None) -> Span:

@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Protocol
 
 from ...._answer import unbuilt
 from ...layout.grid import Column, counted
-from ...layout.listing import ids, write_listing
+from ...layout.listing import write_listing
 from ...layout.page import BLANK, Page, Span, Tone, printable
+from .causes import TONES, advice_text, write_causes
+from .next_steps import remedy_command
 
 if TYPE_CHECKING:
-    from .... import Cause, Diff, Finding, Generated, NotChecked, Reassigned, Remedy
-
-TONES = {"error": Tone.BAD, "warning": Tone.WARNING, "info": Tone.QUIET}
+    from .... import Cause, Diff, Finding, Generated, NotChecked, Reassigned
 
 
 class Judged(Protocol):
@@ -40,13 +40,13 @@ def verdict_line(judged: Judged) -> Span:
     return Span(f"{judged.verdict}: {said}" if said else judged.verdict, tone)
 
 
-def write_verdict(page: Page, judged: Judged, not_checked: Sequence[NotChecked]) -> None:
-    """Write the verdict, what was not checked, and the findings."""
-    page.lines([(verdict_line(judged),)])
-    write_not_checked(page, not_checked)
-    if any(judged.counts.values()):
+def write_problems(page: Page, judged: Judged, not_checked: Sequence[NotChecked]) -> None:
+    """Writes the findings and the skipped checks as a paragraph, if there are any."""
+    if any(judged.counts.values()) or not_checked:
         page.lines([BLANK])
+    if any(judged.counts.values()):
         write_findings(page, judged)
+    write_not_checked(page, not_checked)
 
 
 def write_not_checked(page: Page, checks: Sequence[NotChecked]) -> None:
@@ -56,14 +56,14 @@ def write_not_checked(page: Page, checks: Sequence[NotChecked]) -> None:
 
 
 def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
-    """Write the causes, with what to do about each, then a row for each finding.
+    """Writes the causes, with what to do about each. Unless the page is brief, a row for each finding follows.
 
-    A cause that only repeats a visible finding has no row of its own. Its advice follows that finding.
+    A cause that only repeats a finding has no row of its own. Its advice follows that finding.
     """
-    findings, causes = unbuilt(judged, "findings"), getattr(judged, "causes", ())
-    places = list(page.window.shown(range(len(findings)), ()))
-    shown = [row for place in places for row in findings[place.start : place.stop]]
-    messages = {(row.cause, row.message) for row in shown}
+    causes = getattr(judged, "causes", ())
+    if page.is_brief:
+        return write_causes(page, unbuilt(judged, "findings"), causes)
+    messages = {(row.cause, row.message) for row in judged.findings}
     merged = {it.code: it for it in causes if (it.code, it.message) in messages}
     if summaries := [it for it in causes if it.code not in merged]:
         write_listing(
@@ -75,17 +75,19 @@ def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
             about="cause",
         )
         page.lines([BLANK])
-    write_finding_rows(page, shown if len(places) == 1 else findings, merged)
+    return write_finding_rows(page, judged.findings, merged)
 
 
 def write_finding_rows(page: Page, findings: Sequence[Finding], causes: Mapping[str, Cause] | None = None) -> None:
     """Writes a row for each finding. That of one which is also one of the `causes` says what to do."""
+    if page.is_brief or not findings:
+        return write_causes(page, findings, ())
 
     def sentence(row: Finding) -> Span:
         cause = (causes or {}).get(row.cause or "")
         return _cause(cause) if cause and cause.message == row.message else Span(printable(row.message))
 
-    write_listing(
+    return write_listing(
         page,
         findings,
         lambda rows: [
@@ -125,20 +127,7 @@ def _severity(page: Page, row: Cause | Finding) -> Span:
 
 
 def _cause(cause: Cause) -> Span:
-    """What it is, what to do, and the command that plans it; the command's inputs are those of this one."""
-    advice = f"; {cause.advice}" if cause.advice else ""
-    remedy = " (not proven to be enough, so audit again)" if cause.remedy_proven is False else ""
-    remedy += f":\n{printable(_command(cause.remedy))}" if cause.remedy else ""
-    return Span(printable(cause.message + advice) + remedy)
-
-
-def _command(remedy: Remedy) -> str:
-    name = remedy.call.replace("_", "-")
-    options = [
-        *([f"--broker-list {ids(remedy.broker_ids)}"] if remedy.broker_ids else []),
-        *([f"--replication-factor {remedy.replication_factor}"] if remedy.replication_factor else []),
-        *(f"--topic {shlex.quote(topic)}" for topic in remedy.topics),
-        *(["--internal-topics"] if remedy.internal_topics else []),
-        *(["--bytes-only"] if remedy.bytes_only else []),
-    ]
-    return " ".join(["podstripe", name, "...", *options])
+    """Returns what it is, what to do, and the command that plans that."""
+    advice = f"; {advice_text(cause)}" if cause.advice else ""
+    command = f"\n{printable(shlex.join(remedy_command(cause.remedy)))}" if cause.remedy else ""
+    return Span(printable(cause.message + advice) + command)

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from .... import TopicPlacement
 from ...layout.grid import GAP, Head, heading
 from ...layout.page import Line, Page, Span, Tone
+from ...layout.window import Window
 from .brokers import Roster
 
 
@@ -29,35 +30,35 @@ class PartitionTable:
         self._id_width = max(len("partition"), len(str(self._ids.stop)))
         # The columns before the leader: the partition and its mark.
         self._indent = len(GAP.text) + self._id_width + 1 + len(page.isolated)
+        self._leader_width = max(roster.width, len("leader"))
+        self._padding = Span(" " * (self._leader_width - roster.width))
         self._a_line = self._followers_a_line()
 
-    def write(self) -> None:
-        """Write the table, and how many rows are left out."""
+    def write(self, window: Window) -> None:
+        """Write the rows that the window shows, and how many are left out."""
         notable = (id for id in self._ids if self._is_isolated(id))
-        shown = list(self._page.window.shown(self._ids, notable))
+        shown = list(window.shown(self._ids, notable))
         self._page.lines(self._heading())
         self._page.lines(self._rows(shown))
         hidden = len(self._ids) - sum(map(len, shown))
         if hidden:
             marked = sum(self._isolated) - sum(self._is_isolated(id) for ids in shown for id in ids)
-            self._page.paragraph(
-                f"  {hidden} of {len(self._ids)} partitions hidden, {marked} of them marked "
-                f"{self._page.isolated}; use --all to show them",
-                Tone.QUIET,
-            )
+            of_them = f", {marked} of them marked {self._page.isolated}" if marked else ""
+            text = f"  {hidden} of {len(self._ids)} partitions hidden{of_them}{self._page.hint('them')}"
+            self._page.paragraph(text, Tone.QUIET)
 
     def _followers_a_line(self) -> int:
         followers = self._topic.replication_factor - 1
         if self._page.width is None:
             return followers
         cell = len(GAP.text) + self._roster.width
-        return max(0, min(followers, (self._page.width - self._indent) // cell - 1))
+        return max(0, min(followers, (self._page.width - self._indent - len(self._padding.text)) // cell - 1))
 
     def _heading(self) -> Iterator[Line]:
         heads = [
             Head("partition", self._id_width, right=True),
             Head("", len(self._page.isolated) - 1),
-            Head("leader" if self._a_line else "leader first", self._roster.width),
+            Head("leader" if self._a_line else "leader first", self._leader_width),
         ]
         if self._a_line:
             cell = len(GAP.text) + self._roster.width
@@ -83,10 +84,11 @@ class PartitionTable:
         mark = self._page.isolated if isolated else " "
         lead = Span(f"{id:>{self._id_width}} {mark}", tone)
         leader, *followers = replicas
-        yield (GAP, lead, *self._roster.cell(leader, Tone.LEADER), *self._cells(followers[: self._a_line]))
+        leader_cell = (*self._roster.cell(leader, Tone.LEADER), self._padding)
+        yield (GAP, lead, *leader_cell, *self._cells(followers[: self._a_line]))
         indent = self._indent
         if self._a_line:
-            indent += len(GAP.text) + self._roster.width
+            indent += len(GAP.text) + self._leader_width
         step = max(self._a_line, 1)
         for at in range(self._a_line, len(followers), step):
             yield (Span(" " * indent), *self._cells(followers[at : at + step]))

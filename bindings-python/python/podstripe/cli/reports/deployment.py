@@ -1,0 +1,236 @@
+"""The logs of `podstripe deploy` and `podstripe probe`. The probe's table appears only before a decision."""
+
+from __future__ import annotations
+
+import shlex
+import sys
+import time
+from typing import TYPE_CHECKING, TypeVar
+
+from ... import DeployStep, ProbeStep
+from ..layout.durations import timed
+from ..layout.listing import ids
+from ..layout.page import BLANK, Tone, say
+from ..layout.summary import Fact, command_lines, write_summary
+from .execution import Log
+from .rollout import write_restart_steps
+from .sections.evidence import TONES, hold_options, write_differences, write_evidence, write_warnings
+from .sections.findings import write_not_checked
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from pathlib import Path
+
+ProbedStep = TypeVar("ProbedStep", DeployStep, ProbeStep)
+
+HOLD_ADVICE = "; to undo the deployment"
+"""The start of the advice in the message of a hold. The log gives the commands in its place."""
+
+
+def without_advice(message: str) -> str:
+    """Returns the part of a step's message that says what happened."""
+    return message.partition(HOLD_ADVICE)[0]
+
+
+class _ProbedLog(Log[ProbedStep]):
+    """A log that writes each warning and each difference between the builds once."""
+
+    _warnings: frozenset[str] = frozenset()
+    _changed: frozenset[str] = frozenset()
+
+    def _describe(self, step: ProbedStep) -> tuple[object, str]:
+        left = f", {timed(step.seconds_left)} left" if step.seconds_left else ""
+        return step.message, without_advice(step.message) + left
+
+    def _write_news(self, step: ProbedStep, *, is_slow: bool = False) -> None:
+        differences = step.comparison.differences if step.comparison else ()
+        new = [it for it in differences if not self._changed.issuperset(it.names)]
+        # A difference that holds a deployment waits for the message of the hold, which states the first one.
+        if step.comparison and step.comparison.held and isinstance(step, DeployStep) and not _hold(step):
+            new = [it for it in new if not it.is_dangerous]
+        write_differences(self._page, [it for it in new if it.message not in step.message])
+        self._changed = self._changed.union(*(it.names for it in new))
+        warnings = [it for it in _warnings(step) if it not in self._warnings]
+        write_warnings(self._page, warnings)
+        self._warnings = self._warnings.union(warnings)
+
+    def _write_evidence(self, step: ProbedStep) -> None:
+        """Writes all that a decision rests on, including what has scrolled away."""
+        if step.evidence is not None and step.evidence.brokers:
+            write_evidence(self._page, step.evidence)
+        write_differences(self._page, step.comparison.differences if step.comparison else ())
+        write_warnings(self._page, _warnings(step))
+        write_not_checked(self._page, step.comparison.not_checked if step.comparison else ())
+
+
+def _warnings(step: DeployStep | ProbeStep) -> list[str]:
+    return [warning for source in (step.evidence, step.comparison) if source for warning in source.warnings or ()]
+
+
+class ProbeLog(_ProbedLog[ProbeStep]):
+    """The log of `probe`."""
+
+    def write_end(self, step: ProbeStep, saved: Path | None = None) -> None:
+        """Writes the figures and the verdict, or that the baseline is `saved`."""
+        if self._wrote_json(step):
+            return
+        if step.baseline is not None:
+            self._write_news(step)
+            self._page.paragraph(f"saved {saved}: {step.message}", Tone.GOOD)
+            return
+        self._write_evidence(step)
+        verdict = "good" if step.status == "done" else "bad" if step.evidence.status == "bad" else "inconclusive"
+        self._page.paragraph(f"{verdict}: {step.message}", TONES[verdict])
+        if verdict == "inconclusive" and (options := hold_options(step.evidence, step.comparison)):
+            say(f"if {_excuse(options)}, run the same command with {shlex.join(options)}")
+
+
+class DeployLog(_ProbedLog[DeployStep]):
+    """The log of `deploy`. `command` is the command line, from which those that end a hold are made."""
+
+    def __init__(self, as_json: bool, command: Sequence[str] = ("podstripe", "deploy")) -> None:
+        super().__init__(as_json)
+        self._command = [argument for argument in command if argument != "--retry"]
+        self._started_at = time.monotonic()
+        self._held: list[str] = []
+        """The options that would end the current hold."""
+        self._holds = 0
+        self._handed_back: str | None = None
+        self._passed: set[int] = set()
+        """The brokers that have had a good verdict. A later restart interrupts the measurement of all."""
+
+    def _describe(self, step: DeployStep) -> tuple[object, str]:
+        state, line = super()._describe(step)
+        if self._as_json:
+            # A JSON reader gets the step on which a comparison or a hand-back has changed.
+            return (state, step.comparison, step.hand_back), line
+        # The figures in the message of a hold change while it lasts.
+        held = _hold(step)
+        return (held, self._line if held and held == self._held else line) if held else (state, line)
+
+    def write_progress(self, step: DeployStep) -> None:
+        """Also says how to end a hold, when it begins."""
+        super().write_progress(step)
+        self._note_passed(step)
+        held = _hold(step)
+        if held and held != self._held:
+            self._holds += 1
+            running = f"the new build still runs on broker{'s' * (len(step.deployed) > 1)} {ids(step.deployed)}"
+            self._write_choices(held, f"{running}, so decide soon. Press Ctrl-C, and run one of these")
+        self._held = held
+
+    def _note_passed(self, step: DeployStep) -> None:
+        brokers = step.evidence.brokers if step.evidence else ()
+        self._passed |= {it.broker for it in brokers if it.status == "good" and it.figures.samples}
+
+    def _write_news(self, step: DeployStep, *, is_slow: bool = False) -> None:
+        super()._write_news(step)
+        # An undo changes the report with each broker.
+        if not (step.is_undoing and self._handed_back is not None):
+            self._write_hand_back(step)
+        if step.hand_back is None and not step.actions and not step.is_undoing:
+            self._handed_back = None
+
+    def _write_hand_back(self, step: DeployStep) -> None:
+        if step.hand_back is not None and step.hand_back.message != self._handed_back:
+            self._handed_back = step.hand_back.message
+            self._page.paragraph(f"leadership: {step.hand_back.message}", Tone.WARNING)
+
+    def _write_choices(self, options: Sequence[str], title: str) -> None:
+        has_undo = any(argument.split("=")[0] == "--undo" for argument in self._command)
+        choices = {
+            "to undo it and restore the old build": [
+                *self._command,
+                "--cancel",
+                *([] if has_undo else ["--undo", "COMMAND"]),
+            ],
+            f"to go on, if {_excuse(options)}": [*self._command, *options],
+        }
+        if self._as_json:
+            for purpose, command in choices.items():
+                say(f"{purpose}: {shlex.join(command)}")
+            return
+        self._page.paragraph(f"{title}:")
+        for purpose, command in choices.items():
+            self._page.paragraph(f"  {purpose}:")
+            self._page.lines(command_lines(self._page, command, indent=4))
+        sys.stdout.flush()
+
+    def write_review(self, step: DeployStep, *, canary_only: bool = False) -> None:
+        """Writes what the deployment will do next."""
+        if self._wrote_json(step):
+            return
+        self._note_passed(step)
+        self._write_evidence(step)
+        self._write_hand_back(step)
+        self._page.paragraph(step.message if step.awaits_promotion else f"plan: {step.message}", Tone.TITLE)
+        if not step.awaits_promotion:
+            if canary_only:
+                self._page.paragraph("--canary-only: this run ends after the soak, before the other brokers")
+            write_restart_steps(self._page, step.steps)
+            self._write_findings(step)
+            self._page.lines([BLANK])
+
+    def _message(self, step: DeployStep) -> str:
+        if self._held and HOLD_ADVICE in step.message:
+            return "the hold has outlasted the deadline. The deployment stays open; run one of the two commands above"
+        return without_advice(step.message)
+
+    def write_end(self, step: DeployStep) -> None:
+        """Also sums up the run, and says what is left to do."""
+        is_held = step.status == "stopped" and HOLD_ADVICE in step.message
+        if self._as_json:
+            super().write_end(step)
+        elif step.status == "done":
+            self._write_hand_back(step)
+            self._page.lines([BLANK])
+            write_summary(self._page, [*_builds(step), *self._summary(step)], is_marked=True)
+            super().write_end(step)
+        else:
+            if not (is_held and self._held):
+                self._write_evidence(step)
+            self._write_hand_back(step)
+            super().write_end(step)
+            if step.deployed:
+                write_summary(self._page, _builds(step), is_marked=True)
+        if is_held and not self._held and (options := hold_options(step.evidence, step.comparison)):
+            self._write_choices(options, "run one of these")
+        if not is_held and step.hand_back is not None and step.hand_back.reordered:
+            first = f"repair broker {ids(step.hand_back.brokers)}, and then " if step.hand_back.brokers else ""
+            say(f"to restore the replica order, {first}run deploy --cancel with the same journal")
+
+    def _summary(self, step: DeployStep) -> list[Fact]:
+        """Returns what a finished deployment has seen on its way."""
+        self._note_passed(step)
+        summary = [Fact("time", f"{timed(int(time.monotonic() - self._started_at))} in this call")]
+        probed = [it.broker for it in step.evidence.brokers if it.figures.samples] if step.evidence else []
+        if self._passed:
+            summary.append(Fact("probe", f"passed on {ids(sorted(self._passed))}"))
+        if rest := [id for id in probed if id not in self._passed]:
+            text = f"{ids(rest)} served requests; only the canary pod waits for a comparison of latency"
+            summary.append(Fact("" if self._passed else "probe", text))
+        if (traffic := step.evidence and step.evidence.traffic) and (traffic.topics or traffic.groups):
+            summary.append(Fact("traffic", traffic.message))
+        if self._holds:
+            summary.append(Fact("holds", f"{self._holds}, now ended"))
+        differences = step.comparison.differences if step.comparison else ()
+        summary += [Fact("changed", f"{it.message} (on {ids(it.brokers)})") for it in differences]
+        return [*summary, *(Fact("warning", warning, Tone.WARNING) for warning in _warnings(step))]
+
+
+def _builds(step: DeployStep) -> list[Fact]:
+    builds = {
+        "new build": [id for id in step.deployed if id not in step.unconfirmed],
+        "unknown build": step.unconfirmed,
+        "old build": step.remaining,
+    }
+    return [Fact(label, ids(brokers)) for label, brokers in builds.items() if brokers]
+
+
+def _hold(step: DeployStep) -> list[str]:
+    """Returns the options that would end the step's hold, if it is one."""
+    return hold_options(step.evidence, step.comparison) if step.status == "waiting" else []
+
+
+def _excuse(options: Sequence[str]) -> str:
+    return "the change is intended" if options[0].startswith("--accept-change=") else "the build is not the cause"

@@ -1,0 +1,181 @@
+//! The six lines of a health check, and the headline above them.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{failures::WorstFailure, leaders::TOO_BUSY, report::Audit};
+use crate::{
+    analysis::{
+        FindingCode, NotChecked, Overview, OverviewLine, Problems, Severity, fair_share::tolerance::FAIR,
+        percent_tenths, ratio_text,
+    },
+    error::{count_of, joined},
+    value::brief,
+};
+
+impl Audit {
+    /// Writes the overview, once the findings and causes are complete.
+    pub(crate) fn summarize(&mut self) {
+        let lines = Vec::from([
+            self.availability(),
+            self.disk_line(),
+            self.leader_line(),
+            self.failure_line("broker failure", &self.worst_broker_failure),
+            self.rack_line(),
+            self.isolation_line(),
+        ]);
+        let problems = Problems { findings: &self.findings, causes: &self.causes };
+        let partitions = count_of("partition", self.health.partitions);
+        let subject = format!("{partitions} on {}", count_of("broker", self.load.len()));
+        let headline = problems.verdict(&subject, &lines);
+        let mut not_checked = self.not_checked.clone();
+        not_checked.retain(|check| {
+            let is_stated = [NotChecked::IN_SYNC, NotChecked::RACKS, NotChecked::ISOLATION].contains(check);
+            !is_stated && (*check != NotChecked::CAPACITY || self.fullest_disk.is_some())
+        });
+        self.overview = Overview::new(headline, lines, not_checked, problems);
+    }
+
+    /// Returns the number of findings with a code.
+    fn count(&self, code: FindingCode) -> u64 {
+        self.causes.iter().filter_map(|cause| cause.findings.get(&code)).sum()
+    }
+
+    /// Returns the highest severity among the findings with these codes.
+    fn severity(&self, codes: &[FindingCode]) -> Option<Severity> {
+        // The findings are sorted by severity.
+        let is_present = codes.iter().any(|code| self.count(*code) > 0);
+        is_present.then(|| self.findings.iter().find(|it| codes.contains(&it.code)))?.map(|it| it.severity)
+    }
+
+    fn availability(&self) -> OverviewLine {
+        const TROUBLES: [FindingCode; 3] =
+            [FindingCode::OfflinePartition, FindingCode::UnderMinIsr, FindingCode::UnderReplicated];
+        let all = count_of("partition", self.health.partitions);
+        let mut parts = Vec::new();
+        for (code, state) in
+            TROUBLES.into_iter().zip(["offline", "below min.insync.replicas", "under-replicated"])
+        {
+            match self.count(code) {
+                0 => {}
+                1 if parts.is_empty() => parts.push(format!("1 of {all} is {state}")),
+                count if parts.is_empty() => parts.push(format!("{count} of {all} are {state}")),
+                count => parts.push(format!("{count} more {state}")),
+            }
+        }
+        let is_unknown = self.not_checked.contains(&NotChecked::IN_SYNC);
+        let mut text = match (parts.is_empty(), is_unknown) {
+            _ if self.health.partitions == 0 => "there are no partitions".into(),
+            (true, true) => unknown(NotChecked::IN_SYNC),
+            (false, true) => {
+                format!("at least {}; the rest is {}", joined(&parts), unknown(NotChecked::IN_SYNC))
+            }
+            (true, false) => "every partition is online and in sync".into(),
+            (false, false) => joined(&parts),
+        };
+        if self.health.moving > 0 {
+            text = format!("{text}; {} being reassigned", self.health.moving);
+        }
+        OverviewLine::new("availability", text).marked(self.severity(&TROUBLES))
+    }
+
+    fn disk_line(&self) -> OverviewLine {
+        const LABEL: &str = "fullest disk";
+        let Some(disk) = &self.fullest_disk else {
+            return OverviewLine::new(LABEL, unknown(NotChecked::CAPACITY));
+        };
+        let text = format!("{}% full, on broker {} ({})", disk.percent, disk.broker, brief(&disk.log_dir));
+        let codes = [FindingCode::DirectoryNearlyFull, FindingCode::DirectorySkew, FindingCode::DiskUseHigh];
+        OverviewLine::new(LABEL, text).marked(self.severity(&codes))
+    }
+
+    fn leader_line(&self) -> OverviewLine {
+        const LABEL: &str = "busiest leader";
+        let Some(leader) = &self.busiest_leader else {
+            return OverviewLine::new(LABEL, "no broker leads a partition");
+        };
+        let tenths = percent_tenths(&leader.percent_of_mean);
+        let text = format!(
+            "broker {} now leads {} times the average{}: {}",
+            leader.broker,
+            ratio_text(tenths, 1000),
+            if leader.bytes.is_some() { " amount of data" } else { "" },
+            count_of("partition", leader.partitions)
+        );
+        // These findings explain a busy leader, but may also occur without one.
+        let codes = [FindingCode::HotLeader, FindingCode::LeaderSkew, FindingCode::LeadersNotPreferred];
+        let is_busy = tenths * FAIR >= TOO_BUSY * 1000;
+        OverviewLine::new(LABEL, text)
+            .with_size(", ", leader.bytes)
+            .marked(self.severity(&codes).filter(|_| is_busy))
+    }
+
+    fn rack_line(&self) -> OverviewLine {
+        const LABEL: &str = "rack failure";
+        match &self.worst_rack_failure {
+            Some(failure) => self.failure_line(LABEL, failure),
+            None => OverviewLine::new(LABEL, unknown(NotChecked::RACKS)),
+        }
+    }
+
+    fn failure_line(&self, label: &'static str, failure: &WorstFailure) -> OverviewLine {
+        let is_rack = label.starts_with("rack");
+        let Some(broker) = failure.brokers.first() else {
+            let lacks = |check| self.not_checked.contains(&check);
+            let outcome = if lacks(NotChecked::MIN_ISR) {
+                "taking a partition offline"
+            } else {
+                "stopping a partition"
+            };
+            let condition = if lacks(NotChecked::IN_SYNC) { ", if all replicas are in sync" } else { "" };
+            let noun = if is_rack { "rack" } else { "broker" };
+            let more = if self.health.under_min_isr.unwrap_or(0) > 0 { " that works now" } else { "" };
+            return OverviewLine::new(
+                label,
+                format!("any one {noun} can fail without {outcome}{more}{condition}"),
+            );
+        };
+        let subject = match &failure.rack {
+            _ if !is_rack => format!("broker {broker} fails"),
+            Some(rack) => format!("rack {} fails", brief(rack)),
+            None => "the brokers without a rack fail".into(),
+        };
+        let mut effects = Vec::new();
+        if failure.offline > 0 {
+            effects.push(format!("{} would go offline", count_of("partition", failure.offline)));
+        }
+        match failure.below_min_isr.saturating_sub(failure.offline) {
+            0 => {}
+            more if failure.offline > 0 => {
+                effects.push(format!("{more} more would reject writes with acks=all"));
+            }
+            all => effects.push(format!("{} would reject writes with acks=all", count_of("partition", all))),
+        }
+        OverviewLine::new(label, format!("worst case: if {subject}, {}", joined(&effects)))
+            .marked(Some(Severity::Info))
+    }
+
+    fn isolation_line(&self) -> OverviewLine {
+        let isolation = &self.isolation;
+        let all = count_of("partition", isolation.partitions.whole);
+        let text = match isolation.holds {
+            Some(false) => {
+                format!("broken: replicas are in the wrong pod for {} of {all}", isolation.violations)
+            }
+            Some(true) => format!(
+                "holds: the {} in isolated pods host only {} of {all}",
+                count_of("broker", isolation.brokers.part),
+                isolation.partitions.part
+            ),
+            None if self.not_checked.contains(&NotChecked::ISOLATION) => {
+                "not checked: no canary rule is in effect".into()
+            }
+            None => "not proven, although no listed partition breaks the rule".into(),
+        };
+        OverviewLine::new("isolation", text)
+            .marked((isolation.holds == Some(false)).then_some(Severity::Error))
+    }
+}
+
+fn unknown(check: NotChecked) -> String {
+    format!("not checked: needs {}", check.needs)
+}

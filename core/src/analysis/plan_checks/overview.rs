@@ -1,0 +1,267 @@
+//! The lines that say what a plan changes and costs. The planners and `validate` share them.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::diff::{BrokerChange, Diff, DiffSummary, diff_totals};
+use crate::{
+    analysis::{
+        BrokerDisk, BrokerIndex, Judge, OverviewLine, Severity, Sizes, Topics,
+        fair_share::tolerance::{FAIR, FAR_ABOVE, tiny_bytes},
+        located, percent_tenths,
+        redundancy::added_rack_outage,
+        storage::current_use::HIGH_PERCENT,
+    },
+    cluster::BrokerId,
+    error::{count_of, named},
+    sorting::OrderBy as _,
+    state::{ClusterState, PlanGoal, Row, missing},
+    value::brief,
+};
+
+/// A plan with its effect on the whole cluster.
+pub(crate) struct PlanEffect<'a> {
+    pub(crate) rows: &'a [Row<'a>],
+    pub(crate) goal: &'a PlanGoal,
+    pub(crate) judge: &'a Judge<'a>,
+    pub(crate) current: &'a ClusterState,
+    pub(crate) sizes: &'a Sizes,
+    /// The cluster's `min.insync.replicas`.
+    pub(crate) min_isr: Option<u32>,
+    pub(crate) summary: &'a DiffSummary,
+    /// Sorted by id, as `disks` is.
+    pub(crate) brokers: &'a [BrokerChange],
+    pub(crate) disks: &'a [BrokerDisk],
+}
+
+/// The load of a broker that has replicas after a plan: its bytes, or else its replicas.
+struct Growth<'a> {
+    broker: BrokerId,
+    pod: Option<&'a str>,
+    before: i128,
+    after: i128,
+    /// `after` relative to its capacity, if all capacities are known.
+    level: i128,
+}
+
+impl PlanEffect<'_> {
+    /// Returns the lines, without those that would report no change.
+    pub(crate) fn lines(&self) -> Vec<OverviewLine> {
+        [
+            self.copies(),
+            self.removals(),
+            self.leaders(),
+            self.fullest_disk(),
+            self.side_effect(),
+            self.rack_failure(),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
+    }
+
+    fn copies(&self) -> Option<OverviewLine> {
+        let added = self.summary.replicas_added;
+        if added == 0 {
+            return (self.summary.partitions_order_only > 0)
+                .then(|| OverviewLine::new("copies", "no data; replicas are only reordered"))
+                .filter(|_| self.summary.replicas_removed == 0);
+        }
+        let topics = Topics::named_in(self.rows, Some(self.current));
+        let mut bytes = None;
+        let mut unknown = 0;
+        for row in self.rows {
+            let Some((topic, now)) = located(&topics, row) else { continue };
+            let copies = missing(row.replicas, &now.target()).len();
+            match self.sizes.of(topic).partition(now) {
+                _ if copies == 0 => {}
+                Some(size) => *bytes.get_or_insert(0) += i128::from(size) * copies as i128,
+                None => unknown += 1,
+            }
+        }
+        let replicas = count_of("replica", added);
+        Some(match bytes {
+            None => OverviewLine::new("copies", format!("{replicas}, of unknown size")),
+            Some(bytes) => OverviewLine::new("copies", replicas)
+                .with_size(if unknown > 0 { ", at least " } else { ", " }, Some(bytes.into())),
+        })
+    }
+
+    /// A replica that moves is removed too, so only a surplus is worth a line.
+    fn removals(&self) -> Option<OverviewLine> {
+        let surplus = self.summary.replicas_removed.saturating_sub(self.summary.replicas_added);
+        (surplus > 0).then(|| OverviewLine::new("removes", count_of("replica", surplus)))
+    }
+
+    fn leaders(&self) -> Option<OverviewLine> {
+        let count = self.summary.preferred_leader_changes;
+        let get = if count == 1 { "gets" } else { "get" };
+        let text = format!("{} {get} another preferred leader", count_of("partition", count));
+        (count > 0).then(|| OverviewLine::new("leaders", text))
+    }
+
+    fn fullest_disk(&self) -> Option<OverviewLine> {
+        let fullest = |percent: fn(&BrokerDisk) -> Option<&String>| {
+            let known = self.disks.iter().rev().filter_map(|disk| Some((disk.broker, percent(disk)?)));
+            known.max_by_key(|(_, percent)| percent_tenths(percent))
+        };
+        let is_unknown = |disk: &BrokerDisk| disk.capacity.is_some() && disk.percent_after.is_none();
+        if self.disks.iter().any(is_unknown)
+            || self.disks.iter().all(|it| it.bytes_after == Some(it.bytes_before))
+        {
+            return None;
+        }
+        let (broker_before, before) = fullest(|disk| disk.percent_before.as_ref())?;
+        let (broker, after) = fullest(|disk| disk.percent_after.as_ref())?;
+        let (peak_broker, peak) = fullest(|disk| disk.percent_peak.as_ref())?;
+        let has_peak = percent_tenths(peak) >= percent_tenths(before).max(percent_tenths(after)) + 10;
+        if before == after && !has_peak {
+            return None;
+        }
+        let mut text =
+            format!("{before}% now (broker {broker_before}), and {after}% afterwards (broker {broker})");
+        if has_peak {
+            text = format!("{text}; up to {peak}% during the copy (broker {peak_broker})");
+        }
+        let is_high = percent_tenths(peak) > percent_tenths(before).max(i128::from(HIGH_PERCENT) * 10);
+        Some(OverviewLine::new("fullest disk", text).marked(is_high.then_some(Severity::Info)))
+    }
+
+    /// Names the brokers that were not asked to grow, and end up far above both their former load and that of their pod.
+    fn side_effect(&self) -> Option<OverviewLine> {
+        let by_bytes = self.growths(true);
+        let (noun, mut loads) = match by_bytes {
+            Some(loads) => ("data", loads),
+            None => ("number of replicas", self.growths(false)?),
+        };
+        loads.order_by_key(|it| (it.pod, it.level));
+        let is_far_above =
+            |load: i128, other: i128| load.saturating_mul(FAIR) > other.saturating_mul(FAR_ABOVE);
+        let mut grown = Vec::new();
+        for pod in loads.chunk_by(|left, right| left.pod == right.pod) {
+            let median = pod.get((pod.len() - 1) / 2)?.level;
+            grown.extend(pod.iter().filter(|it| {
+                let is_asked = it.before == 0 || self.goal.fills.contains(&it.broker);
+                !is_asked && is_far_above(it.after, it.before) && is_far_above(it.level, median)
+            }));
+        }
+        let percent = grown.iter().map(|it| (it.after - it.before).saturating_mul(100) / it.before).max()?;
+        let mut ids: Vec<BrokerId> = grown.iter().map(|it| it.broker).collect();
+        ids.sort_unstable();
+        let growth = match percent {
+            _ if ids.len() > 1 => format!("grows by up to {percent}%"),
+            95..=105 => "doubles".into(),
+            _ => format!("grows by {percent}%"),
+        };
+        let text =
+            format!("the {noun} on {} {growth}{}", named(&ids), self.rack_reason(&ids).unwrap_or_default());
+        Some(OverviewLine::new("side effect", text).marked(Some(Severity::Info)))
+    }
+
+    fn rack_failure(&self) -> Option<OverviewLine> {
+        let topics = Topics::named_in(self.rows, Some(self.current));
+        let added = added_rack_outage(self.rows, self.judge, &topics, self.min_isr);
+        let (count, effect) = match added.offline {
+            0 => (added.below_min_isr, "reject writes with acks=all"),
+            offline => (offline, "go offline"),
+        };
+        let partitions = count_of("more partition", count);
+        let text =
+            format!("afterwards, {partitions} would {effect} if the rack with most of their replicas fails");
+        (count > 0).then(|| OverviewLine::new("rack failure", text).marked(Some(Severity::Info)))
+    }
+
+    /// Returns the loads. In bytes, it returns `None` if one is unknown or all are tiny.
+    fn growths(&self, in_bytes: bool) -> Option<Vec<Growth<'_>>> {
+        let has_capacities = self.disks.iter().all(|disk| disk.capacity.is_some());
+        let mut is_large = !in_bytes;
+        let mut loads = Vec::new();
+        for change in self.brokers.iter().filter(|it| it.replicas_after > 0 && self.judge.is_up(it.broker)) {
+            let broker = change.broker;
+            let pod = self.judge.broker(broker)?.pod.as_deref();
+            let replicas = i128::from(change.replicas_after);
+            if !in_bytes {
+                loads.push(Growth {
+                    broker,
+                    pod,
+                    before: change.replicas_before.into(),
+                    after: replicas,
+                    level: replicas,
+                });
+                continue;
+            }
+            let disk = self.disks.get(self.disks.binary_search_by_key(&broker, |disk| disk.broker).ok()?)?;
+            let after = disk.bytes_after?.get();
+            let capacity = disk.capacity.filter(|_| has_capacities).map(|it| it.get().max(1));
+            is_large |= after > tiny_bytes(capacity, replicas);
+            let level = capacity.map_or(after, |capacity| after.saturating_mul(FAIR) / capacity);
+            loads.push(Growth { broker, pod, before: disk.bytes_before.get(), after, level });
+        }
+        is_large.then_some(loads)
+    }
+
+    /// Explains a growth that is confined to one rack.
+    fn rack_reason(&self, grown: &[BrokerId]) -> Option<String> {
+        let rack_of = |id: BrokerId| self.judge.broker(id)?.rack.name().filter(|_| self.judge.knows_racks());
+        let rack = rack_of(*grown.first()?)?;
+        if grown.iter().any(|id| rack_of(*id) != Some(rack)) {
+            return None;
+        }
+        let emptied = self.brokers.iter().filter(|it| it.replicas_before > 0 && it.replicas_after == 0);
+        let emptied: Vec<BrokerId> =
+            emptied.map(|it| it.broker).filter(|id| rack_of(*id) == Some(rack)).collect();
+        if !emptied.is_empty() {
+            return Some(format!(
+                ", because the replicas of {} stay in rack {}",
+                named(&emptied),
+                brief(rack)
+            ));
+        }
+        let used: Vec<BrokerId> =
+            self.brokers.iter().filter(|it| it.replicas_after > 0).map(|it| it.broker).collect();
+        let own = used.iter().filter(|id| rack_of(**id) == Some(rack)).count();
+        let largest = self.judge.per_rack(&used).pop()?;
+        (own < largest)
+            .then(|| format!(", because rack {} has only {}", brief(rack), count_of("broker", own)))
+    }
+}
+
+/// Compares a plan with the partitions that it names, and counts the load of the whole cluster before and after it.
+///
+/// The brokers are those that are registered, and those that the plan concerns.
+#[cfg_attr(hot_paths, optimize(speed))]
+pub(crate) fn plan_totals(rows: &[Row<'_>], current: &ClusterState, registered: &[BrokerId]) -> Diff {
+    let topics = Topics::named_in(rows, Some(current));
+    let targets: Vec<_> = rows.iter().filter_map(|row| Some((row, located(&topics, row)?.1))).collect();
+    let targets: Vec<_> = targets.into_iter().map(|(row, now)| (row, now, now.target())).collect();
+    let before: Vec<Row<'_>> = targets
+        .iter()
+        .map(|(row, now, replicas)| Row {
+            replicas,
+            log_dirs: now.log_dirs.as_deref().filter(|_| !now.is_moving()),
+            removing: 0,
+            ..**row
+        })
+        .collect();
+    let mut diff = diff_totals(&before, rows);
+    let index = BrokerIndex::new(diff.brokers.iter().map(|it| it.broker).chain(registered.iter().copied()));
+    let mut brokers: Vec<_> =
+        index.ids().iter().map(|id| BrokerChange { broker: *id, ..BrokerChange::default() }).collect();
+    for now in current.topics.iter().flat_map(|topic| &topic.partitions) {
+        for (position, id) in now.target().iter().enumerate() {
+            if let Some(load) = index.place(*id).and_then(|at| brokers.get_mut(at)) {
+                load.replicas_before += 1;
+                load.preferred_leaders_before += u64::from(position == 0);
+            }
+        }
+    }
+    for load in &mut brokers {
+        let at = diff.brokers.binary_search_by_key(&load.broker, |it| it.broker).ok();
+        let planned = at.and_then(|at| diff.brokers.get(at)).copied().unwrap_or_default();
+        load.replicas_after =
+            (load.replicas_before + planned.replicas_after).saturating_sub(planned.replicas_before);
+        load.preferred_leaders_after = (load.preferred_leaders_before + planned.preferred_leaders_after)
+            .saturating_sub(planned.preferred_leaders_before);
+    }
+    diff.brokers = brokers;
+    diff
+}

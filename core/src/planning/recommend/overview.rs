@@ -1,0 +1,135 @@
+//! The overview of a recommendation, and of each of its choices.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::result::{ExemptTopics, Recommendation, RecommendedChoice, Tradeoff};
+use crate::{
+    analysis::{
+        Counts, Finding, FindingCode, NotChecked, Overview, OverviewLine, Problems, percent_tenths,
+        ratio_text,
+    },
+    error::{count_of, listed, plural},
+    value::brief,
+};
+
+/// Racks whose use differs by less than this, in tenths of a percent, get no line.
+const UNEVEN_RACKS: i128 = 1100;
+
+impl Recommendation {
+    /// Writes the overviews, once the findings are complete.
+    pub(crate) fn summarize(&mut self) {
+        let mut not_checked = self.not_checked.clone();
+        if self.findings.iter().any(|it| it.code == FindingCode::QuorumUnknown) {
+            not_checked.retain(|check| *check != NotChecked::QUORUM);
+        }
+        for choice in self.choices.iter_mut().chain(&mut self.nearest).chain(&mut self.current) {
+            let mut findings: Vec<Finding> = self.findings.iter().chain(&choice.findings).cloned().collect();
+            Counts::ordered(&mut findings);
+            let state = if choice.tradeoff == Tradeoff::Current { "keep" } else { "use" };
+            let brokers: Vec<String> = choice.pod_brokers.iter().map(|id| format!("{id}")).collect();
+            let headline = format!(
+                "{state} broker{} {} as pod {}, with interval {3} (1 in {3} partitions of each topic)",
+                plural(brokers.len()),
+                brokers.join(", "),
+                brief(&self.pod),
+                choice.interval
+            );
+            let problems = Problems { findings: &findings, causes: &[] };
+            choice.overview =
+                Overview::new(headline, choice.lines(&self.exempt), not_checked.clone(), problems);
+        }
+        self.overview = if let Some(best) = self.choices.first() {
+            best.overview.clone()
+        } else {
+            let problems = Problems { findings: &self.findings, causes: &[] };
+            Overview::new("no canary pod works on this cluster".into(), Vec::new(), not_checked, problems)
+        };
+    }
+}
+
+impl RecommendedChoice {
+    fn lines(&self, exempt: &ExemptTopics) -> Vec<OverviewLine> {
+        let mut lines = self.exposure_lines();
+        if self.replicas_moved > 0 {
+            let before = if self.sizes_unknown > 0 { ", at least " } else { ", " };
+            lines.push(
+                OverviewLine::new("copies", count_of("replica", self.replicas_moved))
+                    .with_size(before, self.bytes_moved),
+            );
+            lines.push(OverviewLine::new("fullest disk", self.fullest()));
+        }
+        if let Some(racks) =
+            self.rack_balance.as_ref().filter(|it| percent_tenths(&it.after_percent) >= UNEVEN_RACKS)
+        {
+            let times = |percent: &str| ratio_text(percent_tenths(percent), 1000);
+            let text = format!(
+                "brokers in the fullest rack will hold {} times the data of those in the emptiest ({} now)",
+                times(&racks.after_percent),
+                times(&racks.before_percent)
+            );
+            lines.push(OverviewLine::new("racks", text));
+        }
+        let load = format!("a pod broker holds {}% of the data of another broker", self.pod_load_percent);
+        lines.push(OverviewLine::new("pod load", load));
+        lines.push(OverviewLine::new("coverage", self.coverage_text()));
+        let mut names: Vec<String> = exempt.internal.then(|| "internal topics".into()).into_iter().collect();
+        names.extend(exempt.topics.iter().map(|name| format!("{}", brief(name))));
+        names.extend(exempt.prefixes.iter().map(|prefix| format!("{}*", brief(prefix))));
+        if !names.is_empty() {
+            lines.push(OverviewLine::new("never in the pod", format!("{}", listed(&names))));
+        }
+        lines
+    }
+
+    /// Returns what a bad build in the pod can hurt, before and after the plan.
+    fn exposure_lines(&self) -> Vec<OverviewLine> {
+        let Self { before, after, .. } = self;
+        let change = |afterwards: String| {
+            if before == after { String::new() } else { format!(" now, and {afterwards} afterwards") }
+        };
+        let partitions = format!(
+            "a bad build on these brokers can hurt {} of {} ({}%){}",
+            before.partitions.part,
+            count_of("partition", before.partitions.whole),
+            before.partitions.percent(),
+            change(format!("{} ({}%)", after.partitions.part, after.partitions.percent()))
+        );
+        let mut lines = Vec::from([OverviewLine::new("exposure", partitions)]);
+        if let Some((now, then)) = before.bytes_percent.as_ref().zip(after.bytes_percent.as_ref()) {
+            lines.push(OverviewLine::new("exposed data", format!("{now}%{}", change(format!("{then}%")))));
+        }
+        let reason = if after.offline > before.offline { ": canary partitions are only there" } else { "" };
+        let offline = count_of("partition", before.offline);
+        let text = format!("takes {offline} offline{}{reason}", change(format!("{}", after.offline)));
+        lines.push(OverviewLine::new("pod failure", text));
+        lines
+    }
+
+    fn fullest(&self) -> String {
+        match self.fullest_disk_before.as_ref().zip(self.fullest_disk.as_ref()) {
+            Some((before, after)) => {
+                format!(
+                    "{}% now (broker {}), and {}% afterwards (broker {})",
+                    before.percent, before.broker, after.percent, after.broker
+                )
+            }
+            None => format!(
+                "unknown; the fullest broker will hold {}% of what it holds now",
+                self.peak_load_percent
+            ),
+        }
+    }
+
+    fn coverage_text(&self) -> String {
+        let topics = self.coverage.topics;
+        let mut text =
+            format!("{} of {} get a canary partition", topics.part, count_of("topic", topics.whole));
+        if !self.topics_without.is_empty() {
+            text = format!("{text}; the others have under {} partitions", self.interval);
+        }
+        if !self.coverage.kinds_without.is_empty() {
+            text = format!("{text}; not covered: {}", listed(&self.coverage.kinds_without));
+        }
+        text
+    }
+}

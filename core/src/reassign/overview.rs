@@ -1,0 +1,91 @@
+//! The overview of a planner's result.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{answer::Reassigned, goal::Goal, input::PlanInput};
+use crate::{
+    analysis::{FindingCode, Judge, Overview, PlanEffect, Problems, Severity},
+    error::{count_of, named},
+};
+
+impl Reassigned {
+    /// Writes the overview, once the findings and causes are complete.
+    pub(crate) fn summarize(&mut self, judge: &Judge<'_>, input: &PlanInput<'_>) {
+        let problems = Problems { findings: &self.findings, causes: &self.causes };
+        let mut parts = Vec::new();
+        let mut lines = Vec::new();
+        if self.plan.entries.is_empty() {
+            parts.push(self.why_empty());
+            parts.extend(problems.count());
+        } else {
+            parts.extend(self.changes(input));
+            let effect = PlanEffect {
+                rows: &self.plan.rows(),
+                goal: &self.goal.clone().unwrap_or_default(),
+                judge,
+                current: input.current,
+                sizes: input.sizes,
+                min_isr: input.min_isr,
+                summary: &self.summary,
+                brokers: &self.brokers,
+                disks: &self.disks,
+            };
+            lines = effect.lines();
+            let is_harmless = lines.iter().all(|line| line.severity.is_none());
+            parts.extend(problems.count().or_else(|| is_harmless.then(|| "no warnings".into())));
+        }
+        self.overview = Overview::new(parts.join("; "), lines, self.not_checked.clone(), problems);
+    }
+
+    fn changes(&self, input: &PlanInput<'_>) -> Vec<String> {
+        let job = match input.goal {
+            _ if input.rebalances => "rebalance".into(),
+            Goal::Isolate => "isolate".into(),
+            Goal::Drain(brokers) => format!("drain {}", named(brokers)),
+            Goal::Fill(brokers) => format!("fill {}", named(brokers)),
+            Goal::Fix => "fix the replicas".into(),
+            Goal::ReplicationFactor(factor) => format!("change the replication factor to {factor}"),
+            Goal::BalanceLeaders if input.demote.is_empty() => "balance the leaders".into(),
+            Goal::BalanceLeaders => format!("demote {}", named(input.demote)),
+        };
+        let count = self.plan.entries.len();
+        let change = if count == 1 { "changes" } else { "change" };
+        let mut parts = Vec::from([format!("plan to {job}: {} {change}", count_of("partition", count))]);
+        if let Some(filled) = self.findings.iter().find(|it| it.code == FindingCode::EmptyBrokerFilled) {
+            parts.push(format!("fills empty {}", named(&filled.brokers)));
+        }
+        if self.remaining > 0 {
+            parts.push(format!("a limit leaves {} for another plan", self.remaining));
+        }
+        parts
+    }
+
+    fn why_empty(&self) -> String {
+        use FindingCode as Code;
+        /// The reasons for which a planner skips a partition.
+        const SKIPPED: [FindingCode; 10] = [
+            Code::CancelFirst,
+            Code::InternalTopics,
+            Code::KeptReplicaUnavailable,
+            Code::MarkedForDeletion,
+            Code::NoOtherLeader,
+            Code::NothingLeftInSync,
+            Code::NothingToCopyFrom,
+            Code::Observers,
+            Code::ReassignmentInFlight,
+            Code::UnavailableBroker,
+        ];
+        let unreachable: u64 = self.unreachable.iter().map(|it| it.partitions).sum();
+        if unreachable > 0 {
+            format!("no plan: {} cannot reach the goal", count_of("partition", unreachable))
+        } else if self.remaining > 0 {
+            "no plan: the limits allow no change".into()
+        } else if self.findings.iter().any(|it| it.code == Code::DrainIncomplete) {
+            "no plan: the remaining replicas cannot move now".into()
+        } else if self.findings.iter().any(|it| it.severity > Severity::Info && SKIPPED.contains(&it.code)) {
+            "no plan: the partitions that should change are skipped".into()
+        } else {
+            "nothing to change".into()
+        }
+    }
+}

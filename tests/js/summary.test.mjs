@@ -1,0 +1,31 @@
+// What Node logs for a result and for a cluster.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { inspect } from "node:util";
+
+import { packageFile } from "./data.mjs";
+
+const brokers = [1, 2, 3, 4].map((id) => ({ id, rack: null }));
+const current = { version: 1, partitions: [{ topic: "t", partition: 0, replicas: [1, 2, 3] }] };
+
+for (const entry of ["podstripe/node.js", "podstripe-node/index.js"]) {
+  const api = await import(packageFile(entry));
+
+  test(`${entry} logs a plan and a report as their overview`, () => {
+    const cluster = api.load([brokers, current]);
+    const plan = cluster.drain({ brokerIds: [3] });
+    assert.match(inspect(plan), /^plan to drain broker 3: 1 partition changes/);
+    for (const result of [plan, cluster.audit(), api.audit({ brokers, current })]) {
+      assert.equal(inspect(result), result.overview.text);
+      assert.equal(`${result}`, result.overview.text);
+      assert.deepEqual(result, JSON.parse(JSON.stringify(result)));
+      assert.deepEqual(structuredClone(result), result);
+      assert.match(inspect(result, { customInspect: false }), /verdict: /);
+    }
+  });
+
+  test(`${entry} logs a cluster in one line`, () => {
+    const logged = inspect(api.load([brokers, current]));
+    assert.equal(logged, "Cluster { brokers: 4, topics: 1, partitions: 1, isolatedPods: [] }");
+  });
+}
