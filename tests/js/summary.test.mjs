@@ -6,7 +6,7 @@ import { inspect } from "node:util";
 import { packageFile } from "./data.mjs";
 
 const brokers = [1, 2, 3, 4].map((id) => ({ id, rack: null }));
-const current = { version: 1, partitions: [{ topic: "t", partition: 0, replicas: [1, 2, 3] }] };
+const current = [{ name: "t", partitions: [{ partition: 0, replicas: [1, 2, 3] }] }];
 
 for (const entry of ["podstripe/node.js", "podstripe-node/index.js"]) {
   const api = await import(packageFile(entry));

@@ -3,6 +3,7 @@
 import inspect
 import json
 import re
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -125,6 +126,10 @@ def comparable(call, result):
     """Returns a result without what depends on the form of the input."""
     # Only a snapshot states that it has all topics.
     skipped = [it for it in result.get("notChecked", ()) if it["needs"] != "a snapshot with all topics"]
+    if "overview" in result:
+        # Its text and its own list repeat the skipped checks.
+        text = re.sub(r"\nnot checked: .*a snapshot with all topics\)", "", result["overview"]["text"])
+        result = result | {"overview": result["overview"] | {"text": text, "notChecked": None}}
     result = result | {"notChecked": skipped, "clusterId": None}
     # `generate` shows log directories in the current assignment only if they are given separately.
     return {key: value for key, value in result.items() if key != "notes" and (call, key) != ("generate", "current")}

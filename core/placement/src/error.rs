@@ -92,7 +92,7 @@ impl BrokerName {
 /// The rule that partitions match.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MatchedRule {
-    /// No rule is active.
+    /// No rule is active, or none keeps these partitions from any broker.
     NoneCounts,
     /// Rules are active, but none matches.
     Unmatched,

@@ -208,11 +208,29 @@ fn same_error(ours: &Error, theirs: &Value) -> Result<(), String> {
     // Kafka 4.3 changed two messages at their ends; what stands before is the same.
     let common = message.strip_suffix("registered.").unwrap_or(message);
     let common = common.strip_suffix("fenced.").unwrap_or(common);
-    if ours.message().contains(common) {
+    if ours.message().contains(common) || in_kafkas_words(ours).is_some_and(|words| words.contains(common)) {
         Ok(())
     } else {
         Err(format!("{:?} lacks {common:?}", ours.message()))
     }
+}
+
+/// Returns Kafka's sentence for an error that names the pod or the rules instead, made from the numbers that it states.
+fn in_kafkas_words(ours: &Error) -> Option<String> {
+    let number = |name| ours.numbers().iter().find(|(own, _)| *own == name).map(|(_, number)| *number);
+    let message = ours.message();
+    if number("unfenced") == Some(0) {
+        return message.contains("but none is running").then(|| "All brokers are currently fenced.".into());
+    }
+    let (factor, brokers) = (number("replicationFactor")?, number("brokers")?);
+    let is_stated = message.contains(&format!(" {brokers} broker"))
+        && message.contains(&format!("replication factor {factor} needs {factor}"));
+    is_stated.then(|| {
+        format!(
+            "The target replication factor of {factor} cannot be reached because only {brokers} broker(s) are \
+             registered. Replication factor: {factor} larger than available brokers: {brokers}."
+        )
+    })
 }
 
 /// The calls of the replica placer: `ranges` of a pod vector, `specs` of a divergent one.

@@ -139,7 +139,9 @@ impl<'r, P: ReplicaPlacer> PodPlacer<'r, P> {
         let set = self.eligibility.sets().get(spec.set);
         let rule = match set.and_then(|set| set.pod.clone()) {
             Some(pod) => MatchedRule::Pod(pod),
-            None if self.eligibility.active_rules().is_empty() => MatchedRule::NoneCounts,
+            None if self.eligibility.active_rules().is_empty() || self.eligibility.is_vacuous() => {
+                MatchedRule::NoneCounts
+            }
             None => MatchedRule::Unmatched,
         };
         let eligible = set.map_or(0, |set| set.brokers.len());

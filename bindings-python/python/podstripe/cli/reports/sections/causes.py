@@ -34,7 +34,7 @@ class Group:
 
 def write_causes(page: Page, findings: Rows[Finding], causes: Sequence[Cause]) -> None:
     """Writes the groups of findings, the most severe first."""
-    cause_of = {cause.code: cause for cause in causes}
+    cause_of: dict[str, Cause] = {cause.code: cause for cause in causes}
     groups: dict[tuple[str | None, str], Group] = {}
     # A large result builds only the rows that are read, so no more than a chunk is in memory.
     for start in range(0, len(findings), CHUNK):
