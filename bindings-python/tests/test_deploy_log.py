@@ -61,6 +61,13 @@ def test_a_hold_is_shown_once_with_the_commands_that_end_it(capfd, clock):
     ]
 
 
+def test_a_hold_that_a_hand_back_interrupts_gives_its_commands_once(capfd):
+    log = DeployLog(False, COMMAND)
+    for status in ("waiting", "running", "waiting"):
+        log.write_progress(step(status, evidence=evidence("inconclusive", held=["orders"]), message=status))
+    assert capfd.readouterr().out.count("--cancel") == 1
+
+
 def test_a_soak_logs_its_time_once_a_minute_and_no_table(capfd, clock):
     log = DeployLog(False)
     for left in range(600, 0, -1):

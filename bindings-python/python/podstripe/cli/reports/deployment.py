@@ -94,7 +94,8 @@ class DeployLog(_ProbedLog[DeployStep]):
         self._started_at = time.monotonic()
         self._held: list[str] = []
         """The options that would end the current hold."""
-        self._holds = 0
+        self._holds: list[tuple[list[str], tuple[int, ...]]] = []
+        """Those of every hold so far, with the brokers that had the new build."""
         self._handed_back: str | None = None
         self._passed: set[int] = set()
         """The brokers that have had a good verdict. A later restart interrupts the measurement of all."""
@@ -104,20 +105,21 @@ class DeployLog(_ProbedLog[DeployStep]):
         if self._as_json:
             # A JSON reader gets the step on which a comparison or a hand-back has changed.
             return (state, step.comparison, step.hand_back), line
-        # The figures in the message of a hold change while it lasts.
-        held = _hold(step)
-        return (held, self._line if held and held == self._held else line) if held else (state, line)
+        if held := _hold(step):
+            # The figures in its message change while a hold lasts.
+            return held, self._line if held == self._held else line
+        return state, line
 
     def write_progress(self, step: DeployStep) -> None:
         """Also says how to end a hold, when it begins."""
         super().write_progress(step)
         self._note_passed(step)
-        held = _hold(step)
-        if held and held != self._held:
-            self._holds += 1
+        self._held = held = _hold(step)
+        # A hold is interrupted whenever leadership moves.
+        if held and (held, step.deployed) not in self._holds:
+            self._holds.append((held, step.deployed))
             running = f"the new build still runs on broker{'s' * (len(step.deployed) > 1)} {ids(step.deployed)}"
             self._write_choices(held, f"{running}, so decide soon. Press Ctrl-C, and run one of these")
-        self._held = held
 
     def _note_passed(self, step: DeployStep) -> None:
         brokers = step.evidence.brokers if step.evidence else ()
@@ -212,7 +214,7 @@ class DeployLog(_ProbedLog[DeployStep]):
         if (traffic := step.evidence and step.evidence.traffic) and (traffic.topics or traffic.groups):
             summary.append(Fact("traffic", traffic.message))
         if self._holds:
-            summary.append(Fact("holds", f"{self._holds}, now ended"))
+            summary.append(Fact("holds", f"{len(self._holds)}, now ended"))
         differences = step.comparison.differences if step.comparison else ()
         summary += [Fact("changed", f"{it.message} (on {ids(it.brokers)})") for it in differences]
         return [*summary, *(Fact("warning", warning, Tone.WARNING) for warning in _warnings(step))]

@@ -44,13 +44,14 @@ def write_causes(page: Page, findings: Rows[Finding], causes: Sequence[Cause]) -
             group.count += 1
             if len(group.examples) < MAX_EXAMPLES:
                 group.examples.append(finding)
-    severe = sum(group.examples[0].severity != "info" for group in groups.values())
-    for at, group in enumerate(groups.values()):
+    has_warnings = any(group.examples[0].severity != "info" for group in groups.values())
+    for group in groups.values():
+        severity = group.examples[0].severity
+        mark = Span(f"{page.marks[TONES[severity]]} {severity}".ljust(INDENT), TONES[severity])
         message, details = _describe(page, group, MAX_EXAMPLES if len(groups) <= 2 else 1)
-        tone = TONES[severity := group.examples[0].severity]
-        page.lines(hanging_lines(page, Span(f"{page.marks[tone]} {severity}".ljust(INDENT), tone), message))
+        page.lines(hanging_lines(page, mark, message))
         # An info can wait until the errors and warnings are resolved.
-        if at < severe or not severe:
+        if severity != "info" or not has_warnings:
             _write_details(page, details, group.cause)
 
 
