@@ -220,7 +220,8 @@ fn in_kafkas_words(ours: &Error) -> Option<String> {
     let number = |name| ours.numbers().iter().find(|(own, _)| *own == name).map(|(_, number)| *number);
     let message = ours.message();
     if number("unfenced") == Some(0) {
-        return message.contains("but none is running").then(|| "All brokers are currently fenced.".into());
+        let fenced = "All brokers are currently fenced, or have all their log directories cordoned.";
+        return message.contains("but none is running").then(|| fenced.into());
     }
     let (factor, brokers) = (number("replicationFactor")?, number("brokers")?);
     let is_stated = message.contains(&format!(" {brokers} broker"))
@@ -228,7 +229,8 @@ fn in_kafkas_words(ours: &Error) -> Option<String> {
     is_stated.then(|| {
         format!(
             "The target replication factor of {factor} cannot be reached because only {brokers} broker(s) are \
-             registered. Replication factor: {factor} larger than available brokers: {brokers}."
+             registered or some brokers have all their log directories cordoned. \
+             Replication factor: {factor} larger than available brokers: {brokers}."
         )
     })
 }
