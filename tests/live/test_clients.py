@@ -85,6 +85,11 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
         if command.startswith("audit"):
             # Only the live cluster shows capacities.
             assert from_texts["notChecked"].pop()["what"] == "disk capacity"
+            assert from_texts["fullestDisk"] is None and read_itself["fullestDisk"]["percentNumber"] > 0
+            by_sizes = ["overview", "fullestDisk", "busiestLeader", "disks"]
+            if read_itself["fullestDisk"]["percentNumber"] >= 90:
+                by_sizes += ["counts", "findings", "causes"]
+            read_itself |= {name: from_texts[name] for name in by_sizes}
         assert read_itself == from_texts, command
 
 

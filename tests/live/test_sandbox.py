@@ -33,6 +33,8 @@ FULL_DISK["podstripe audit"] = "podstripe audit --max-disk-percent 100"
 def words(text):
     """Without its numbers and sizes, which differ from one placement to another, and so do the widths of columns."""
     text = re.sub(r'cluster-id = "[\w-]{22}"', "cluster-id = ID", text)
+    # The test machine's own disk may be nearly full.
+    text = re.sub(r"(?m)^(fine: .*|needs attention: fullest disk)$", "fine", text)
     # Any of the probe's writes may be the first to fail.
     text = re.sub(r"(?s)failed .*(MESSAGE_SIZE_TOO_LARGE).*;", r"\1", text)
     return re.sub(r"\d+(\.\d+)?( [kM]?B\b| bytes)?", "N", text).split()

@@ -125,7 +125,7 @@ test("steppers step, and an emptied field says so", async () => {
   assert.equal(await input.getAttribute("aria-invalid"), "false");
   assert.equal(await page.getByRole("alert").count(), 0);
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "too few for a replication factor of 7");
+  await says(page, "and replication factor 7 needs 7");
   assert.equal(await page.getByRole("spinbutton", { name: "Replication factor" }).getAttribute("aria-invalid"), "true");
   assert.deepEqual(faults, []);
   await close();
@@ -136,7 +136,7 @@ test("a table row is edited, added and removed", async () => {
   await page.getByText("Edit brokers", { exact: true }).click();
   await page.getByLabel("pod of broker 6").fill("stable");
   await page.getByLabel("pod of broker 6").blur();
-  await says(page, "eligible brokers, which are too few for a replication factor of 3; lower it, or add brokers there");
+  await says(page, "and replication factor 3 needs 3");
   await page.getByRole("button", { name: "Add a broker" }).click();
   await page.getByLabel("pod of broker 7").fill("canary");
   await page.getByLabel("pod of broker 7").blur();
@@ -184,7 +184,7 @@ test("without HTTPS it copies too", async () => {
 test("what cannot be placed is said in podstripe's words, and the last picture stays", async () => {
   const { page, close } = await site.page();
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "too few for a replication factor of 7; lower it, or add brokers there");
+  await says(page, "replication factor 7 needs 7 for partition 0; lower the factor, or add brokers there");
   await page.locator("podstripe-matrix.old").waitFor();
   assert.ok(await page.getByRole("button", { name: "Copy plan" }).isDisabled());
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("3");

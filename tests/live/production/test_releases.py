@@ -96,6 +96,7 @@ def without_free_space(value):
     """Returns a result without what other processes change between two reads."""
     if isinstance(value, dict):
         changing = ("usableBytes", "percentBefore", "percentPeak", "percentAfter", "diskPercent")
+        changing += ("fullestDisk", "overview")
         return {key: without_free_space(it) for key, it in value.items() if not key.startswith(changing)}
     return list(map(without_free_space, value)) if isinstance(value, list) else value
 
