@@ -156,8 +156,8 @@ func TestTopicsThatWereParsedAreTheText(t *testing.T) {
 		audited++
 		audit := func(current any) *Audit {
 			request := AuditRequest{Brokers: string(brokers), Current: current}
-			if len(document.Disks) > 0 {
-				// Disk capacities are not part of the topics.
+			if document.LogDirs != nil {
+				// Sizes and disk capacities are not part of the topics.
 				request.LogDirs = string(text)
 			}
 			answer, err := engine.Audit(t.Context(), request)
