@@ -123,7 +123,7 @@ def test_leaders_are_balanced_without_a_copy(shell: Shell) -> None:
     shell.wait_for_replicas()
     inputs = "--bootstrap-server $KAFKA --exclude-topic __consumer_offsets"
     skewed = shell.json(f"podstripe audit {inputs}", status=1)
-    assert "balanceLeaders" in [cause["remedy"]["call"] for cause in skewed["causes"]]
+    assert "balanceLeaders" in [cause["remedy"]["call"] for cause in skewed["causes"] if cause["remedy"]]
     shell(f"podstripe balance-leaders {inputs} --reassignment-json > plan.json")
     shell.complete()
     shell.describe()

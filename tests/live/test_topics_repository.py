@@ -47,7 +47,8 @@ def test_an_edit_fails_the_job_until_its_commands_are_run(shell):
     assert "done: created topic a with 2 partitions" in shell(job())
     edits = {"replicas": 3, "retention_ms": 10**7, "cleanup_policy": ["compact", "delete"]}
     declare(shell, {"name": "a", "partitions": 2, **edits}, {"name": "b", "partitions": 1, "replicas": 3})
-    commands = dict.fromkeys(re.findall(r"^  ((?:kafka-configs|podstripe).*)", shell(job(), status=1), re.MULTILINE))
+    report = re.sub(r"next: .*\n.*", "", shell(job(), status=1))
+    commands = dict.fromkeys(re.findall(r"^  ((?:kafka-configs|podstripe).*)", report, re.MULTILINE))
     assert len(commands) == 3 and shapes(shell) == {"a": (2, 2), "b": (1, 3)}
     for command in commands:
         shell(command + " --yes" * command.startswith("podstripe apply"))
