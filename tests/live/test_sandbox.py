@@ -64,7 +64,7 @@ def test_the_tutorial(tmp_path, changes):
             print(commands, printed)
             assert ("this run ends after the soak" in printed) == ("--canary-only" in commands)
             if "podstripe isolate" in commands:
-                assert f"apply plan.json --bootstrap-server {box.cluster.bootstrap}" in printed
+                assert f"apply plan.json --bootstrap-server {box.cluster.bootstrap}" in re.sub(r"\\\n *", "", printed)
             outputs[step] = terminal.abridge_like(printed, step["shown"])
             assert "UPDATE" in os.environ or words(outputs[step]) == words(step["shown"])
         pods = json.loads((box.work / "pods.json").read_text())
