@@ -22,10 +22,11 @@ from ..io.output import check_outputs, choose_colours, written_to
 from ..io.settings import config_file
 from ..layout.page import BLANK, Page, Tone, open_page, say, write_bytes, write_piece
 from ..layout.progress import working
+from ..layout.remarks import write_warnings
 from .groups import Only, call, declaration, flag_of, options_of, typer_command
 from .options import OUTPUT, file, option
 from .run import Run
-from .warnings import UNKNOWN_POD, check_rules, note_lines, say_remarks, write_warnings
+from .warnings import UNKNOWN_POD, check_rules, note_lines, say_remarks
 
 if TYPE_CHECKING:
     from ... import Cause, Finding, Note, Placement, PlacementWarning

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 
 from ... import Cluster, ExistingTopic, Exposure, Placement, TopicPlacement
 from ..._summary import graded_warnings, placement_headline
-from ..framework.warnings import write_warnings
 from ..layout.grid import Column, counted
 from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
+from ..layout.remarks import write_warnings
 from ..layout.summary import Fact, write_summary, write_title
 from ..layout.window import FEWEST_ROWS, Window, window_of
 from .sections.broker_table import FRAME_LINES, load_changes, write_brokers
