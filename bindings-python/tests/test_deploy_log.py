@@ -9,7 +9,6 @@ from podstripe.cli.reports import execution
 from podstripe.cli.reports.deployment import DeployLog
 from podstripe.cli.reports.execution import ApplyLog
 
-COMMAND = ["podstripe", "deploy", "--exec", "./install {broker}", "--retry"]
 HELD = "held: broker 4 has stopped; to undo the deployment, cancel it with an undo command"
 
 
@@ -45,7 +44,7 @@ def comparison(*brokers, held=()):
 
 
 def test_a_hold_is_shown_once_with_the_commands_that_end_it(capfd, clock):
-    log = DeployLog(False, COMMAND)
+    log = DeployLog(False, has_retry=True)
     for second in range(200):
         clock.now += 1
         message = HELD.replace("stopped", f"stopped for {second} s")
@@ -53,16 +52,17 @@ def test_a_hold_is_shown_once_with_the_commands_that_end_it(capfd, clock):
     held, *advice = capfd.readouterr().out.splitlines()
     assert held.endswith("  held: broker 4 has stopped for 0 s")
     assert advice == [
-        "the new build still runs on broker 4, so decide soon. Press Ctrl-C, and run one of these:",
+        "the new build still runs on broker 4, so decide soon. Press Ctrl-C, and run one of these, where ... stands "
+        "for the same options without --retry:",
         "  to undo it and restore the old build:",
-        "    podstripe deploy --exec './install {broker}' --cancel --undo COMMAND",
+        "    podstripe deploy ... --cancel --undo COMMAND",
         "  to go on, if the build is not the cause:",
-        "    podstripe deploy --exec './install {broker}' --disregard=-orders '--disregard=billing $(x)'",
+        "    podstripe deploy ... --disregard=-orders '--disregard=billing $(x)'",
     ]
 
 
 def test_a_hold_that_a_hand_back_interrupts_gives_its_commands_once(capfd):
-    log = DeployLog(False, COMMAND)
+    log = DeployLog(False, has_retry=True)
     for status in ("waiting", "running", "waiting"):
         log.write_progress(step(status, evidence=evidence("inconclusive", held=["orders"]), message=status))
     assert capfd.readouterr().out.count("--cancel") == 1
@@ -112,7 +112,7 @@ def test_a_dangerous_change_names_the_option_that_accepts_it_and_the_hand_back(c
         log.write_progress(step(comparison=comparison(4, held=("broker.rack",)), hand_back=report))
     printed = capfd.readouterr()
     assert printed.out.count("leadership: moved broker 4\n") == 1
-    assert "if the change is intended" in printed.out and printed.out.endswith("deploy --accept-change=broker.rack\n")
+    assert "if the change is intended" in printed.out and printed.out.endswith("... --accept-change=broker.rack\n")
 
 
 def test_a_difference_is_shown_once_and_again_at_the_promotion(capfd):

@@ -30,4 +30,6 @@ def test_a_hold_is_explained_once_and_its_command_undoes_the_deployment(shell):
     assert log.count("shorter retention") == 1
     undo, go_on = (line for line in log.splitlines() if line.lstrip().startswith("podstripe deploy"))
     assert " --accept-change=log.retention." in go_on
+    assert "deploy-broker" not in undo + go_on
+    undo = undo.replace("podstripe deploy ...", DEPLOY)
     assert "cancelled: the deployment was undone" in shell(undo, meanwhile=serve, seconds=900)

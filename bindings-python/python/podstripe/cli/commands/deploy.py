@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -108,7 +107,7 @@ def deploy(
     only_one_of({"--no-traffic": probing.traffic is False, "--baseline-time": "baseline_seconds" in probing.thresholds})
     if restart is None and not cancel:
         raise CommandError("Missing option '--exec'; see podstripe deploy --help")
-    log = DeployLog(session.as_json, ["podstripe", *sys.argv[1:]])
+    log = DeployLog(session.as_json, has_undo=undo is not None, has_retry=retry)
 
     def confirm(step: DeployStep) -> bool:
         log.write_review(step, canary_only=canary_only)

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, TypeVar
 from ... import DeployStep, ProbeStep
 from ..layout.durations import timed
 from ..layout.listing import ids
-from ..layout.page import BLANK, Tone, say
-from ..layout.summary import Fact, command_lines, write_summary
+from ..layout.page import BLANK, Span, Tone, printable, say
+from ..layout.summary import Fact, write_summary
 from .execution import Log
 from .rollout import write_restart_steps
 from .sections.evidence import TONES, hold_options, write_differences, write_evidence, write_warnings
@@ -86,11 +86,12 @@ class ProbeLog(_ProbedLog[ProbeStep]):
 
 
 class DeployLog(_ProbedLog[DeployStep]):
-    """The log of `deploy`. `command` is the command line, from which those that end a hold are made."""
+    """The log of `deploy`. `has_undo` and `has_retry` say whether the command line has those options."""
 
-    def __init__(self, as_json: bool, command: Sequence[str] = ("podstripe", "deploy")) -> None:
+    def __init__(self, as_json: bool, *, has_undo: bool = False, has_retry: bool = False) -> None:
         super().__init__(as_json)
-        self._command = [argument for argument in command if argument != "--retry"]
+        self._cancel = ["--cancel"] if has_undo else ["--cancel", "--undo", "COMMAND"]
+        self._same_options = "the same options" + (" without --retry" if has_retry else "")
         self._started_at = time.monotonic()
         self._held: list[str] = []
         """The options that would end the current hold."""
@@ -139,23 +140,17 @@ class DeployLog(_ProbedLog[DeployStep]):
             self._page.paragraph(f"leadership: {step.hand_back.message}", Tone.WARNING)
 
     def _write_choices(self, options: Sequence[str], title: str) -> None:
-        has_undo = any(argument.split("=")[0] == "--undo" for argument in self._command)
-        choices = {
-            "to undo it and restore the old build": [
-                *self._command,
-                "--cancel",
-                *([] if has_undo else ["--undo", "COMMAND"]),
-            ],
-            f"to go on, if {_excuse(options)}": [*self._command, *options],
-        }
+        # The user's options are not repeated, because a command in them may contain a secret.
+        lines = [f"{title}, where ... stands for {self._same_options}:"]
+        choices = {"to undo it and restore the old build": self._cancel, f"to go on, if {_excuse(options)}": options}
+        for purpose, added in choices.items():
+            lines += [f"  {purpose}:", f"    podstripe deploy ... {printable(shlex.join(added))}"]
         if self._as_json:
-            for purpose, command in choices.items():
-                say(f"{purpose}: {shlex.join(command)}")
+            for line in lines:
+                say(line)
             return
-        self._page.paragraph(f"{title}:")
-        for purpose, command in choices.items():
-            self._page.paragraph(f"  {purpose}:")
-            self._page.lines(command_lines(self._page, command, indent=4))
+        self._page.paragraph(lines[0])
+        self._page.lines((Span(line),) for line in lines[1:])
         sys.stdout.flush()
 
     def write_review(self, step: DeployStep, *, canary_only: bool = False) -> None:
