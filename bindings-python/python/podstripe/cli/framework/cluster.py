@@ -128,8 +128,8 @@ class Source:
             from ..io.live import read_live
 
             return read_live(self.bootstrap_server, self.command_config, self.timeout, parts, all_configs=all_configs)
-        for flag, value in {"--command-config": self.command_config, "--timeout": self.timeout}.items():
-            if value is not None:
+        for flag in ("--command-config", "--timeout"):
+            if is_typed(flag):
                 raise CommandError(f"{flag} needs --bootstrap-server")
         if self.snapshot is None:
             return None
