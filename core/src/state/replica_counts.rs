@@ -55,13 +55,20 @@ impl TopicState {
 impl PartitionState {
     /// Returns the target replicas: the current ones, except those being removed.
     #[must_use]
+    #[inline]
     pub fn target(&self) -> Cow<'_, [BrokerId]> {
         if self.removing.is_empty() {
             return Cow::Borrowed(&self.replicas);
         }
+        Cow::Owned(self.remaining_replicas())
+    }
+
+    /// Returns the replicas except those being removed. It is apart from `target`, so that loops can inline the usual case.
+    #[cold]
+    fn remaining_replicas(&self) -> Vec<BrokerId> {
         // A set, as both lists may be as long as a text makes them.
         let removing: BTreeSet<&BrokerId> = self.removing.iter().collect();
-        Cow::Owned(self.replicas.iter().filter(|id| !removing.contains(id)).copied().collect())
+        self.replicas.iter().filter(|id| !removing.contains(id)).copied().collect()
     }
 
     /// Returns the replicas except those being added, or all replicas if none would remain.
