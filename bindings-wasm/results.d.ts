@@ -1459,7 +1459,7 @@ export interface Validation {
   notes: Note[];
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
-  /** The load on each broker across all topics, before and after the plan. Empty without the current assignment. */
+  /** The load on each broker that has replicas, before and after the plan. Empty without the current assignment. */
   brokers: BrokerChange[];
   /** The verdict, and what the plan changes and costs, in words. */
   overview: Overview;
@@ -1575,7 +1575,7 @@ export interface BusiestLeader {
   broker: number;
   /** Number of partitions that it leads. */
   partitions: number;
-  /** Their size in bytes, or `null` if the size of a partition in the cluster is unknown, or none holds data. */
+  /** Their size in bytes, or `null` if over a tenth of the cluster's sizes are unknown, or no partition holds data. */
   bytes: string | null;
   /** `bytes` as a number, or `null` beyond 2^53 - 1. */
   bytesNumber: SafeInteger;
@@ -1583,6 +1583,8 @@ export interface BusiestLeader {
   percentOfMean: string;
   /** `percentOfMean` as a number. */
   percentOfMeanNumber: Percentage;
+  /** Number of its partitions whose size is unknown. In the bytes, each counts as an average partition. */
+  sizesUnknown: number;
 }
 /** The most harmful failure of one broker, or of one rack. Partitions that are already in such a state are not counted. */
 export interface WorstFailure {

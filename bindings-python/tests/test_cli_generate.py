@@ -106,7 +106,7 @@ class TestOnATerminal:
         assert lines[0] == "plan for 10 partitions, with seed 42"
         assert "  orders-0        [4,5,0]  ->  [5,3,1]  adds 3, 1; removes 4, 0; preferred leader 4 -> 5" in lines
         assert "a 0 4 → 5 2 → 1" in [" ".join(line.split()) for line in lines]
-        assert "--seed 42 --reassignment-json > plan.json" in plain(shown)
+        assert "if you accept the risks above, run this again with --save plan.json" in plain(shown)
 
     @pytest.mark.parametrize("columns", [80, 120])
     def test_no_row_is_wider_than_it_with_pods_racks_and_unknown_brokers(self, columns: int) -> None:

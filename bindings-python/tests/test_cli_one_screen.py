@@ -55,11 +55,14 @@ def test_every_report_fits_35_lines(size, is_down):
         ("fix",),
         ("balance-leaders",),
         ("change-replication-factor", "--replication-factor", 4),
-        ("generate", "--seed", 1),
+        ("generate", "--seed", 2),
         ("place", *TOPIC, *RULE),
         ("place", *TOPIC, "--topic", "other", "--balance"),
         ("recommend",),
     ]
+    # Kafka's placer needs three live brokers outside the pod.
+    if 3 * size - is_down >= 3:
+        jobs.append(("generate", "--seed", 2, *RULE))
     for job in jobs:
         lines = screen(*job, *SOURCE)
         assert len(lines) <= 35 and max(map(len, lines)) <= 100, "\n".join(lines)
@@ -72,6 +75,7 @@ def test_a_terminal_shows_a_cause_once_and_a_pipe_every_row():
     shown, piped = "\n".join(screen("audit", *SOURCE)), podstripe("audit", *SOURCE).out
     assert shown.count("[BROKER_FENCED]") == 1 and "UNDER_REPLICATED" not in shown
     assert piped.count("UNDER_REPLICATED") == affected
+    assert re.search(rf"^  under-replicated +{affected}$", piped, re.M)
     assert re.search(r"^  a +1 +\? +\? +\d+ +0  fenced$", shown, re.M) and "avg of" in shown
     for id, used in stock.used().items():
         assert id == 1 or re.search(rf"^  \w +{id} +[\d.]+% +{used} ", piped, re.M)

@@ -21,7 +21,7 @@ placement of orders: 20 partitions, replication factor 3
   placed     as Kafka's controller would, with seed 42
   isolation  2 of 20 partitions (10%) of orders are confined to pod canary
 
-orders: each replica shows its broker and pod; * marks an isolated partition
+orders: each replica shows its broker and pod; * means isolated
   partition    leader    followers
           0    3 stable  1 stable  2 stable
           1    1 stable  2 stable  3 stable

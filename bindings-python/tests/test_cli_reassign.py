@@ -51,14 +51,16 @@ def test_the_report_answers_first() -> None:
     assert (ended.code, ended.err) == (0, "")
     rows = ended.out.splitlines()
     assert rows[:3] == [
-        "plan to isolate: 9 partitions change; no warnings",
+        "plan to isolate: 9 partitions change; needs attention: no spare, quorum",
         "",
         "  copies     14 replicas, 2.5 MB (2503345 bytes)",
     ]
     assert "  time       at least 15 min 39 s at 1.0 kB/s per broker" in rows
     assert "  isolation  9 partitions have replicas in the wrong pod now, and 0 afterwards" in rows
     assert [row.split()[-6:] for row in rows if row.startswith("  canary  a  ")] == [["6", "->", "1", "2", "->", "0"]]
-    assert rows[-2] == "next: run this again with --save plan.json, and then execute the plan with"
+    assert rows[-2] == (
+        "next: if you accept the risks above, run this again with --save plan.json, and then execute the plan with"
+    )
     assert rows[-1].startswith("  podstripe apply plan.json --bootstrap-server HOST:PORT --pods ")
 
 
@@ -77,7 +79,8 @@ def test_the_costs_are_those_that_impact_shows(tmp_path: Path) -> None:
     plan.write_text(podstripe(*ISOLATE, "--log-dirs", LOG_DIRS, "--reassignment-json").out)
     costs = podstripe("impact", plan, *CLUSTER, *RULE, "--log-dirs", LOG_DIRS).out
     summary = costs.split("\n\n")[1]
-    assert summary.startswith("  copies") and summary in podstripe(*ISOLATE, "--log-dirs", LOG_DIRS).out
+    assert summary.startswith("  copies")
+    assert set(summary.splitlines()) <= set(podstripe(*ISOLATE, "--log-dirs", LOG_DIRS).out.splitlines())
 
 
 def test_the_plan_is_accepted_and_its_rollback_undoes_it(tmp_path: Path) -> None:

@@ -13,7 +13,8 @@ from rich.cells import cell_len
 from test_cli_terminal import on_terminal, plain
 
 SCREENS = Path(__file__).parent / "screens"
-DATA = ROOT / "examples/data"
+# Reports repeat their arguments, so these must not depend on where the repository is.
+DATA = Path("examples/data")
 KAFKA, COSTS = DATA / "kafka-4.4", DATA / "plan-costs"
 
 CANARY = ("--canary-name", "canary", "--canary-interval", 3)
@@ -76,7 +77,8 @@ REPORTS: dict[str, tuple[tuple[object, ...], int]] = {
 
 
 @pytest.mark.parametrize("name", REPORTS)
-def test_the_report_looks_as_it_did(name: str) -> None:
+def test_the_report_looks_as_it_did(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(ROOT)
     arguments, code = REPORTS[name]
     for kind, changes in {"txt": {"NO_COLOR": "1"}, "ansi": {}}.items():
         shown = ""

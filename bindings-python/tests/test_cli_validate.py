@@ -38,7 +38,10 @@ def test_faults() -> None:
     ended = podstripe("validate", "-", "--brokers", BROKERS, "--disable-rack-aware", stdin=plan([1, 1], [2, 99]))
     assert (ended.code, ended.err) == (1, "")
     assert ended.out.startswith(BAD_PLAN_SHOWN)
-    assert ended.out.endswith("  -         99                 1                0  not registered\n")
+    assert ended.out.endswith(
+        "  -         99                 1                0  not registered\n\n"
+        "next: apply would reject this plan, so resolve BROKER_NOT_REGISTERED, DUPLICATE_REPLICA and plan again\n"
+    )
 
 
 def test_a_plan_that_is_fine() -> None:

@@ -2,6 +2,7 @@
 
 import json
 import pickle
+import re
 from collections import Counter
 
 import pytest
@@ -95,8 +96,29 @@ def test_a_hot_leader_is_reported_until_the_leaders_are_balanced():
     cluster, audit = audit_of(with_use(stock, 0.5))
     assert (audit.verdict, audit.overview.headline) == ("fine", "needs attention: busiest leader")
     assert cause(audit, "HOT_LEADER").remedy.call == "balance_leaders"
-    after = cluster.after(cluster.balance_leaders()).audit()
+    planned = cluster.balance_leaders()
+    after = cluster.after(planned).audit()
+    [line] = [it.text for it in planned.overview.lines if it.label == "busiest leader"]
+    figures = [(it.percent_of_mean_number / 100, it.broker) for it in (audit.busiest_leader, after.busiest_leader)]
+    assert [float(it) for it in re.findall(r"[\d.]+", line)] == pytest.approx([*figures[0], *figures[1]], abs=0.051)
     assert cause(after, "HOT_LEADER") is None and after.busiest_leader.percent_of_mean_number < 120
+
+
+def test_a_few_unknown_sizes_do_not_hide_a_hot_leader():
+    stock = placed_by_kafka((2, 2, 2))
+    stock.rows = {key: (ids, size * (6 if ids[0] == 1 else 1)) for key, (ids, size) in stock.rows.items()}
+    snapshot = json.loads(with_use(stock, 0.5).snapshot())
+
+    def with_new_topic(count):
+        rows = [{"partition": at, "leader": 1, "replicas": [1, 3, 5], "isr": [1, 3, 5]} for at in range(count)]
+        return load(snapshot | {"topics": [*snapshot["topics"], {"name": "new", "partitions": rows}]}).audit()
+
+    audit = with_new_topic(2)
+    mean = sum(size for _, size in stock.rows.values()) // len(stock.rows)
+    led = sum(size for ids, size in stock.rows.values() if ids[0] == 1)
+    assert (audit.busiest_leader.bytes, audit.busiest_leader.sizes_unknown) == (led + 2 * mean, 2)
+    assert cause(audit, "HOT_LEADER") and "(2 of unknown size), about " in str(audit)
+    assert with_new_topic(len(stock.rows)).busiest_leader.bytes is None
 
 
 def test_one_huge_partition_is_no_hot_leader_because_no_order_helps():

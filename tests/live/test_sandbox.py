@@ -35,6 +35,7 @@ def words(text):
     text = re.sub(r'cluster-id = "[\w-]{22}"', "cluster-id = ID", text)
     # The test machine's own disk may be nearly full.
     text = re.sub(r"(?m)^(fine: .*|needs attention: fullest disk)$", "fine", text)
+    text = text.replace("needs attention: fullest disk, ", "needs attention: ")
     # Any of the probe's writes may be the first to fail.
     text = re.sub(r"(?s)failed .*(MESSAGE_SIZE_TOO_LARGE).*;", r"\1", text)
     return re.sub(r"\d+(\.\d+)?( [kM]?B\b| bytes)?", "N", text).split()

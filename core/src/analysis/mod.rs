@@ -39,9 +39,11 @@ pub use audit::failures::WorstFailure;
 pub use audit::health::Health;
 pub use audit::isolation::Isolation;
 pub use audit::leaders::BusiestLeader;
+pub(crate) use audit::leaders::Leadership;
 pub(crate) use audit::relief::Relief;
 pub(crate) use audit::report::audit_with;
-pub use audit::report::{Audit, AuditOptions, RackSpread, audit};
+pub use audit::report::{AuditOptions, audit};
+pub use audit::result::{Audit, RackSpread};
 pub(crate) use audit::throttles::{idle_entries, idle_rates, leftover_rates};
 pub(crate) use audit::weak_spots::IDLE_PERCENT;
 pub use balance::{Extent, SetBalance};
@@ -94,12 +96,13 @@ pub use partitions::unhealthy::{PartitionCondition, Trouble};
 pub(crate) use partitions::walk::{Topics, by_name, leader_of, located, place_of, topics_of, with_replicas};
 pub(crate) use plan_checks::change::{DiskUse, Known, Proposal};
 pub(crate) use plan_checks::creation::{Creation, split};
+pub(crate) use plan_checks::diff::diff_with_recreated;
 pub use plan_checks::diff::{BrokerChange, ChangeKind, Diff, DiffSummary, PartitionChange, diff};
-pub(crate) use plan_checks::diff::{diff_totals, diff_with_recreated};
 pub(crate) use plan_checks::directory_moves::DirectoryMoves;
 pub use plan_checks::directory_moves::{DirectoryCost, DirectoryMove, DirectoryPeak};
 pub(crate) use plan_checks::origin::{RECREATED, other_cluster, other_rule, staleness};
-pub(crate) use plan_checks::overview::{PlanEffect, plan_totals};
+pub(crate) use plan_checks::overview::PlanEffect;
+pub(crate) use plan_checks::totals::plan_totals;
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
@@ -122,10 +125,10 @@ pub use replication::follower::{
     FollowerCase, FollowerStart, KnownLog, LeaderLog, Segment, Start, StartRule, follower_start,
 };
 pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker};
-pub(crate) use rollout::{Safeguards, canary_brokers};
+pub(crate) use rollout::{Safeguards, canary_brokers, quorum_in_pod};
 pub use share::Share;
 pub(crate) use special_topics::{is_shared, protected_topic};
-pub(crate) use storage::hollow::{ShortReplica, hollow_in_plan, hollow_replicas, relied_on};
+pub(crate) use storage::hollow::{ShortReplica, ShortReplicas, hollow_in_plan, hollow_replicas, relied_on};
 pub use storage::{capacity::DiskLimits, current_use::FullestDirectory, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     current_use::{CurrentUse, failed_directories},

@@ -4,13 +4,13 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{answer::Reassigned, goal::Goal, input::PlanInput};
 use crate::{
-    analysis::{FindingCode, Judge, Overview, PlanEffect, Problems, Severity},
+    analysis::{FindingCode, Judge, Overview, OverviewLine, PlanEffect, Problems, Severity},
     error::{count_of, named},
 };
 
 impl Reassigned {
-    /// Writes the overview, once the findings and causes are complete.
-    pub(crate) fn summarize(&mut self, judge: &Judge<'_>, input: &PlanInput<'_>) {
+    /// Writes the overview, once the findings and causes are complete. `risks` follow the lines about the plan.
+    pub(crate) fn summarize(&mut self, judge: &Judge<'_>, input: &PlanInput<'_>, risks: Vec<OverviewLine>) {
         let problems = Problems { findings: &self.findings, causes: &self.causes };
         let mut parts = Vec::new();
         let mut lines = Vec::new();
@@ -31,8 +31,13 @@ impl Reassigned {
                 disks: &self.disks,
             };
             lines = effect.lines();
-            let is_harmless = lines.iter().all(|line| line.severity.is_none());
-            parts.extend(problems.count().or_else(|| is_harmless.then(|| "no warnings".into())));
+            lines.extend(risks);
+            parts.push(
+                problems
+                    .count()
+                    .or_else(|| OverviewLine::attention(&lines))
+                    .unwrap_or_else(|| "no warnings".into()),
+            );
         }
         self.overview = Overview::new(parts.join("; "), lines, self.not_checked.clone(), problems);
     }
@@ -84,6 +89,8 @@ impl Reassigned {
             "no plan: the remaining replicas cannot move now".into()
         } else if self.findings.iter().any(|it| it.severity > Severity::Info && SKIPPED.contains(&it.code)) {
             "no plan: the partitions that should change are skipped".into()
+        } else if let Some(kept) = self.findings.iter().find(|it| it.code == Code::UnavailableBrokerKept) {
+            format!("nothing to change, but the replicas on {} stay unavailable", named(&kept.brokers))
         } else {
             "nothing to change".into()
         }

@@ -20,13 +20,13 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerChange, Counts, CurrentUse, Diff, DiskUse, Finding, FindingCode, Judge, Known, Ledger,
-        PlanOptions, Proposal, Purpose, Review, Severity, Sizes, by_name, diff_totals, hollow_in_plan,
-        is_shared, leaders_left_skewed, topics_of, without_directory,
+        Counts, CurrentUse, Diff, DiskUse, Finding, FindingCode, Judge, Known, Ledger, PlanOptions, Proposal,
+        Purpose, Review, Severity, Sizes, by_name, hollow_in_plan, is_shared, leaders_left_skewed,
+        plan_totals, topics_of, without_directory,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, listed, named},
-    state::{ClusterState, NO_SIZES, PlacementDetails, Plan, PlanGoal, Row, is_internal, missing},
+    state::{ClusterState, NO_SIZES, PlacementDetails, Plan, PlanGoal, is_internal, missing},
     value::{Note, NoteCode},
 };
 
@@ -109,7 +109,7 @@ fn plan_avoiding(
         }
     }
     let mut result = unchecked(planner, input.rebalances);
-    let Diff { summary, brokers, .. } = compare(input.current, &result.plan);
+    let Diff { summary, brokers, .. } = plan_totals(&result.plan.rows(), input.current);
     (result.summary, result.brokers) = (summary, brokers);
     if !stated.is_none() {
         let partial = result.remaining > 0 || (limits.partial && !result.unreachable.is_empty());
@@ -284,27 +284,4 @@ pub(crate) fn execution_notes<'p>(
         notes.push(Note::new(NoteCode::SourceBrokerDown, message));
     }
     notes
-}
-
-/// What each broker carries before a plan and after it.
-pub(crate) fn broker_changes(current: &ClusterState, plan: &Plan) -> Vec<BrokerChange> {
-    compare(current, plan).brokers
-}
-
-/// What a plan changes in the topics as they stand.
-fn compare(current: &ClusterState, plan: &Plan) -> Diff {
-    let topics = by_name(&current.topics);
-    let partitions = topics.iter().flat_map(|topic| topic.partitions.iter().map(move |now| (topic, now)));
-    let targets: Vec<_> = partitions.clone().map(|(_, now)| now.target()).collect();
-    let rows: Vec<Row<'_>> = partitions
-        .zip(&targets)
-        .map(|((topic, now), replicas)| Row {
-            topic: &topic.name,
-            partition: now.partition,
-            replicas,
-            log_dirs: now.log_dirs.as_deref().filter(|_| !now.is_moving()),
-            removing: 0,
-        })
-        .collect();
-    diff_totals(&rows, &plan.rows())
 }

@@ -48,6 +48,9 @@ pub(crate) struct Sizes {
     topics: BTreeMap<Box<str>, Vec<Log>>,
     /// The bytes in each directory.
     dir_bytes: Vec<i128>,
+    /// The number of logs and their bytes, without targets of moves between directories.
+    replicas: u64,
+    replica_bytes: u128,
 }
 
 /// A table without brokers.
@@ -57,6 +60,8 @@ pub(crate) static NO_SIZES: Sizes = Sizes {
     failed: Vec::new(),
     topics: BTreeMap::new(),
     dir_bytes: Vec::new(),
+    replicas: 0,
+    replica_bytes: 0,
 };
 
 /// Collects logs in any order.
@@ -101,6 +106,10 @@ impl SizesBuilder {
         self.count = self.count.saturating_add(1);
         if let Some(bytes) = self.sizes.dir_bytes.get_mut(log.dir as usize) {
             *bytes += i128::from(log.size);
+        }
+        if !log.is_future {
+            self.sizes.replicas += 1;
+            self.sizes.replica_bytes += u128::from(log.size.unsigned_abs());
         }
         self.topics.len() > known
     }
@@ -194,6 +203,11 @@ impl Sizes {
         self.topics.get(topic).map_or(&[], Vec::as_slice)
     }
 
+    /// Returns the mean size of a replica, or `None` if no replica is known to hold data.
+    pub(crate) fn mean(&self) -> Option<u64> {
+        u64::try_from(self.replica_bytes.div_ceil(self.replicas.max(1).into())).ok().filter(|mean| *mean > 0)
+    }
+
     /// Returns the number of logs.
     pub(crate) fn count(&self) -> usize {
         self.topics.values().map(Vec::len).sum()
@@ -229,8 +243,8 @@ impl Sizes {
             brokers: self.brokers.clone(),
             dirs: self.dirs.clone(),
             failed: self.failed.clone(),
-            topics: BTreeMap::new(),
             dir_bytes: alloc::vec![0; self.dirs.len()],
+            ..Self::default()
         };
         SizesBuilder { sizes, ..SizesBuilder::default() }
     }

@@ -164,9 +164,11 @@ class BusiestLeader:
     partitions: int
     """Number of partitions that it leads."""
     bytes: int | None
-    """Their size in bytes, or `None` if the size of a partition in the cluster is unknown, or none holds data."""
+    """Their size in bytes, or `None` if over a tenth of the cluster's sizes are unknown, or no partition holds data."""
     percent_of_mean: str
     """Those bytes as a percentage of the mean. Without bytes, this counts partitions."""
+    sizes_unknown: int
+    """Number of its partitions whose size is unknown. In the bytes, each counts as an average partition."""
     percent_of_mean_number: float = field(default=NOT_SET, compare=False, repr=False)
     """`percent_of_mean` as a number."""
 

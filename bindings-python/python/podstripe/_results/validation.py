@@ -44,6 +44,6 @@ class Validation(Answer):
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
     brokers: Rows[BrokerChange] = NOT_SET
-    """The load on each broker across all topics, before and after the plan. Empty without the current assignment."""
+    """The load on each broker that has replicas, before and after the plan. Empty without the current assignment."""
     overview: Overview = NOT_SET
     """The verdict, and what the plan changes and costs, in words."""

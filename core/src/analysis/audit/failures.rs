@@ -55,12 +55,19 @@ impl<'a> Failures<'a> {
         }
     }
 
-    /// Counts a partition. `is_best_spread` is whether no other finding asks to spread it over more racks.
+    /// Counts a partition. `has_own_racks` is whether each replica is in another rack, and `is_best_spread` whether no other
+    /// finding asks to spread it over more racks.
     #[cfg_attr(hot_paths, optimize(speed))]
-    pub(super) fn add(&mut self, now: &PartitionState, condition: &Condition, is_best_spread: bool) {
+    pub(super) fn add(
+        &mut self,
+        now: &PartitionState,
+        condition: &Condition,
+        has_own_racks: bool,
+        is_best_spread: bool,
+    ) {
         let judge = self.judge;
         let of_one = Outage::of(condition, 1);
-        let shares_rack = judge.knows_racks() && judge.racks_of(&now.replicas) < now.replicas.len();
+        let shares_rack = judge.knows_racks() && !has_own_racks;
         if of_one == Outage::default() && !shares_rack {
             return;
         }
@@ -120,7 +127,7 @@ impl<'a> Failures<'a> {
         let message = match self.most_racks {
             1 => format!("the brokers of {partitions} are all in one rack"),
             racks => {
-                format!("with only {racks} racks to use, too many replicas of {partitions} share a rack")
+                format!("with only {racks} racks to use, the writes of {partitions} depend on a single rack")
             }
         };
         (self.short_of_racks > 0).then(|| Finding::new(FindingCode::RackDependency, Severity::Info, message))

@@ -11,11 +11,11 @@ use crate::{
     analysis::{
         Finding, FindingCode, Judge, Severity, Share, TopicSizes,
         fair_share::tolerance::{FAIR, tiny_bytes},
-        leader_of, ratio_text,
+        leader_of, percent_tenths, ratio_text,
     },
     cluster::BrokerId,
     sorting::OrderBy as _,
-    state::{PartitionState, is_internal},
+    state::{PartitionState, TopicState, is_internal},
     value::Decimal,
 };
 
@@ -23,6 +23,8 @@ use crate::{
 pub(super) const TOO_BUSY: i128 = FAIR + FAIR / 2;
 /// The busiest brokers for which other leaders are looked for.
 const MOST_BROKERS: usize = 8;
+/// Sizes are used if at most one in this many is unknown, such as those of a topic that has just been created.
+const UNKNOWN_ONE_IN: i128 = 10;
 
 /// The broker that leads the most, compared with the other brokers of its pod.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -34,68 +36,115 @@ pub struct BusiestLeader {
     pub broker: BrokerId,
     /// Number of partitions that it leads.
     pub partitions: u64,
-    /// Their size in bytes, or `None` if the size of a partition in the cluster is unknown, or none holds data.
+    /// Their size in bytes, or `None` if over a tenth of the cluster's sizes are unknown, or no partition holds data.
     pub bytes: Option<Decimal>,
     /// Those bytes as a percentage of the mean. Without bytes, this counts partitions.
     pub percent_of_mean: String,
+    /// Number of its partitions whose size is unknown. In the bytes, each counts as an average partition.
+    pub sizes_unknown: u64,
+}
+
+impl BusiestLeader {
+    /// Returns its load as a multiple of the mean, such as `1.5`.
+    pub(crate) fn times_mean(&self) -> String {
+        ratio_text(percent_tenths(&self.percent_of_mean), 1000)
+    }
+
+    /// Returns what was compared.
+    pub(crate) const fn measure(&self) -> &'static str {
+        if self.bytes.is_some() { "amount of data" } else { "count" }
+    }
+}
+
+/// The partitions that one broker leads.
+#[derive(Clone, Copy, Default)]
+struct Led {
+    partitions: u64,
+    sizes_unknown: u64,
+    bytes: i128,
 }
 
 /// What each broker leads, in the order of the judge's index.
-pub(super) struct Leadership<'a> {
+pub(crate) struct Leadership<'a> {
     judge: &'a Judge<'a>,
-    partitions: Vec<i128>,
-    bytes: Vec<i128>,
-    preferred_bytes: Vec<i128>,
-    lacks_size: bool,
+    current: Vec<Led>,
+    preferred: Vec<Led>,
+    /// The topics that have sizes and that `balance_leaders` changes.
+    topics: Vec<&'a TopicState>,
+    /// The preferred leader of each of their partitions. This is much faster to search than the partitions are.
+    firsts: Vec<BrokerId>,
 }
 
 impl<'a> Leadership<'a> {
-    pub(super) fn new(judge: &'a Judge<'a>) -> Self {
-        let zeros = vec![0; judge.index().ids().len()];
-        Self {
-            judge,
-            partitions: zeros.clone(),
-            bytes: zeros.clone(),
-            preferred_bytes: zeros,
-            lacks_size: false,
+    pub(crate) fn new(judge: &'a Judge<'a>) -> Self {
+        let none = vec![Led::default(); judge.index().ids().len()];
+        Self { judge, current: none.clone(), preferred: none, topics: Vec::new(), firsts: Vec::new() }
+    }
+
+    /// Counts the partitions of a topic that have a live leader.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn add_topic(&mut self, topic: &'a TopicState, sizes: TopicSizes<'_>) {
+        let index = self.judge.index();
+        for now in &topic.partitions {
+            let target = now.target();
+            let Some(leader) = self.live_leader(now, &target) else { continue };
+            let size = led_size(now, leader, sizes);
+            count(&mut self.current, index.place(leader), size, 1);
+            count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), size, 1);
+        }
+        if !sizes.is_empty() && !is_internal(&topic.name) {
+            self.topics.push(topic);
+            self.firsts
+                .extend(topic.partitions.iter().map(|now| now.replicas.first().copied().unwrap_or(-1)));
         }
     }
 
-    /// Counts a partition, whose replicas will be `target`.
-    #[cfg_attr(hot_paths, optimize(speed))]
-    pub(super) fn add(&mut self, now: &PartitionState, target: &[BrokerId], sizes: TopicSizes<'_>) {
-        let Some(leader) = leader_of(now, target).filter(|id| self.judge.is_up(*id)) else { return };
-        let size =
-            if self.lacks_size { None } else { sizes.replica(now, leader).or_else(|| sizes.partition(now)) };
-        self.lacks_size = size.is_none();
-        let size = i128::from(size.unwrap_or(0));
+    /// Gives a partition that has been counted the first of these replicas as its preferred leader.
+    pub(crate) fn reorder(&mut self, now: &PartitionState, replicas: &[BrokerId], sizes: TopicSizes<'_>) {
+        let target = now.target();
+        let Some(leader) = self.live_leader(now, &target) else { return };
+        let size = led_size(now, leader, sizes);
         let index = self.judge.index();
-        add_to(&mut self.partitions, index.place(leader), 1);
-        add_to(&mut self.bytes, index.place(leader), size);
-        add_to(&mut self.preferred_bytes, target.first().and_then(|id| index.place(*id)), size);
+        count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), size, -1);
+        count(&mut self.preferred, replicas.first().and_then(|id| index.place(*id)), size, 1);
+    }
+
+    fn live_leader(&self, now: &PartitionState, target: &[BrokerId]) -> Option<BrokerId> {
+        leader_of(now, target).filter(|id| self.judge.is_up(*id))
     }
 
     /// Returns `None` if no live broker leads a partition.
     pub(super) fn busiest(&self) -> Option<BusiestLeader> {
-        let has_bytes = !self.lacks_size && self.bytes.iter().any(|bytes| *bytes > 0);
-        let loads = self.ranked(if has_bytes { &self.bytes } else { &self.partitions });
+        self.busiest_of(&self.current)
+    }
+
+    /// Like [`busiest`](Self::busiest), once the preferred leaders are elected.
+    pub(crate) fn busiest_preferred(&self) -> Option<BusiestLeader> {
+        self.busiest_of(&self.preferred)
+    }
+
+    fn busiest_of(&self, brokers: &[Led]) -> Option<BusiestLeader> {
+        let bytes = estimated_bytes(brokers);
+        let counts: Vec<i128> = brokers.iter().map(|led| led.partitions.into()).collect();
+        let loads = self.ranked(bytes.as_ref().unwrap_or(&counts));
         let Load { at, broker, level, .. } = *loads.first().filter(|it| it.level > 0)?;
+        let Led { partitions, sizes_unknown, .. } = *brokers.get(at)?;
         Some(BusiestLeader {
             broker,
-            partitions: u64::try_from(*self.partitions.get(at)?).ok()?,
-            bytes: self.bytes.get(at).filter(|_| has_bytes).map(|bytes| (*bytes).into()),
+            partitions,
+            bytes: bytes.and_then(|all| all.get(at).copied()).map(Decimal::from),
             percent_of_mean: Share::of_wide(level, FAIR).percent(),
+            sizes_unknown,
         })
     }
 
     /// Reports a broker that is the preferred leader of far more than the mean of the bytes, if reordering can relieve it.
     pub(super) fn hot_leader(&self, cluster: Relief<'_>) -> Option<Finding> {
-        if self.lacks_size {
-            return None;
-        }
-        let loads = self.ranked(&self.preferred_bytes);
+        let bytes = estimated_bytes(&self.preferred)?;
+        let loads = self.ranked(&bytes);
         let mut busy = loads.iter().take(MOST_BROKERS).take_while(|it| it.level >= TOO_BUSY);
-        let hot = busy.find(|it| self.judge.takes_leaders(it.broker) && self.can_relieve(it, cluster))?;
+        let hot = busy
+            .find(|it| self.judge.takes_leaders(it.broker) && self.can_relieve(it, bytes.clone(), cluster))?;
         let message = format!(
             "broker {} is the preferred leader of {} times as much data as the average broker",
             hot.broker,
@@ -105,15 +154,15 @@ impl<'a> Leadership<'a> {
     }
 
     /// Returns whether half of a broker's surplus can go to other replicas, none of which ends up above that.
-    fn can_relieve(&self, load: &Load, cluster: Relief<'_>) -> bool {
-        let mut bytes = self.preferred_bytes.clone();
+    fn can_relieve(&self, load: &Load, mut bytes: Vec<i128>, cluster: Relief<'_>) -> bool {
         let mut own = bytes.get(load.at).copied().unwrap_or(0);
         let goal = own.midpoint(load.mean);
         let mut led = Vec::new();
-        for topic in cluster.current.topics.iter().filter(|topic| !is_internal(&topic.name)) {
-            for now in topic.partitions.iter().filter(|now| now.replicas.first() == Some(&load.broker)) {
-                if cluster.is_free(topic, now) {
-                    led.push((i128::from(cluster.sizes.of(topic).partition(now).unwrap_or(0)), now));
+        let mut firsts = self.firsts.iter();
+        for topic in &self.topics {
+            for (now, first) in topic.partitions.iter().zip(&mut firsts) {
+                if *first == load.broker && cluster.is_free(topic, now) {
+                    led.extend(cluster.sizes.of(topic).partition(now).map(|size| (i128::from(size), now)));
                 }
             }
         }
@@ -176,6 +225,33 @@ struct Load {
     mean: i128,
     /// Relative to that mean, which is [`FAIR`].
     level: i128,
+}
+
+/// Returns the size of the leader's replica, or else that of the partition.
+fn led_size(now: &PartitionState, leader: BrokerId, sizes: TopicSizes<'_>) -> Option<u64> {
+    sizes.replica(now, leader).or_else(|| sizes.partition(now))
+}
+
+/// Adds a partition to the broker at an index, or with a `sign` of -1 removes it.
+fn count(brokers: &mut [Led], at: Option<usize>, size: Option<u64>, sign: i64) {
+    let Some(led) = at.and_then(|at| brokers.get_mut(at)) else { return };
+    led.partitions = led.partitions.saturating_add_signed(sign);
+    match size {
+        Some(size) => led.bytes += i128::from(size) * i128::from(sign),
+        None => led.sizes_unknown = led.sizes_unknown.saturating_add_signed(sign),
+    }
+}
+
+/// Returns the bytes of each broker, with the mean in place of an unknown size. Returns `None` if too little is known.
+fn estimated_bytes(brokers: &[Led]) -> Option<Vec<i128>> {
+    let partitions: i128 = brokers.iter().map(|led| i128::from(led.partitions)).sum();
+    let unknown: i128 = brokers.iter().map(|led| i128::from(led.sizes_unknown)).sum();
+    let bytes: i128 = brokers.iter().map(|led| led.bytes).sum();
+    if bytes == 0 || unknown * UNKNOWN_ONE_IN > partitions {
+        return None;
+    }
+    let mean = bytes.checked_div(partitions - unknown)?;
+    Some(brokers.iter().map(|led| led.bytes + mean * i128::from(led.sizes_unknown)).collect())
 }
 
 fn add_to(sums: &mut [i128], at: Option<usize>, amount: i128) {

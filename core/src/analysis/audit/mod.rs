@@ -8,6 +8,7 @@ pub(super) mod leaders;
 mod overview;
 pub(super) mod relief;
 pub(super) mod report;
+pub(super) mod result;
 mod skews;
 pub(super) mod throttles;
 pub(super) mod weak_spots;

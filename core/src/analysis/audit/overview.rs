@@ -2,11 +2,11 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{failures::WorstFailure, leaders::TOO_BUSY, report::Audit};
+use super::{failures::WorstFailure, leaders::TOO_BUSY, result::Audit};
 use crate::{
     analysis::{
         FindingCode, NotChecked, Overview, OverviewLine, Problems, Severity, fair_share::tolerance::FAIR,
-        percent_tenths, ratio_text,
+        percent_tenths,
     },
     error::{count_of, joined},
     value::brief,
@@ -95,17 +95,21 @@ impl Audit {
         };
         let tenths = percent_tenths(&leader.percent_of_mean);
         let text = format!(
-            "broker {} now leads {} times the average{}: {}",
+            "broker {} now leads {} times the average {}: {}",
             leader.broker,
-            ratio_text(tenths, 1000),
-            if leader.bytes.is_some() { " amount of data" } else { "" },
+            leader.times_mean(),
+            leader.measure(),
             count_of("partition", leader.partitions)
         );
         // These findings explain a busy leader, but may also occur without one.
         let codes = [FindingCode::HotLeader, FindingCode::LeaderSkew, FindingCode::LeadersNotPreferred];
         let is_busy = tenths * FAIR >= TOO_BUSY * 1000;
+        let before_size = match leader.sizes_unknown {
+            0 => ", ".into(),
+            count => format!(" ({count} of unknown size), about "),
+        };
         OverviewLine::new(LABEL, text)
-            .with_size(", ", leader.bytes)
+            .with_size(&before_size, leader.bytes)
             .marked(self.severity(&codes).filter(|_| is_busy))
     }
 

@@ -3,37 +3,35 @@
 //! # Goals
 //! 1. What breaks isolation is named, partition by partition, in both directions.
 //! 2. The placer's own result is never a finding where nothing else is wrong: racks are asked for as many as it gives.
-//! 3. One walk over the partitions, without taking memory for those that are as they should be.
+//! 3. One walk over the partitions, which keeps only the preferred leader of those that have no finding.
 //!
 //! A partition that is moving is judged as what it will be, its replicas without those being removed, and one finding
 //! says so; only its health is that of now. Balance is judged by preferred leaders: who leads now changes with each
 //! restart. The load of each broker has both.
 //!
-//! [`FindingCode`] says what is found, [`Cause`] how findings are grouped.
+//! [`FindingCode`] says what is found, [`Cause`](crate::analysis::Cause) how findings are grouped.
 
 use alloc::{collections::BTreeSet, format, vec, vec::Vec};
-use serde::Serialize;
 
 use super::{
     broker_tally::{Host, Hosts},
-    failures::{Failures, WorstFailure},
+    failures::Failures,
     health::HealthCount,
-    isolation::Isolation,
-    leaders::{BusiestLeader, Leadership},
+    leaders::Leadership,
     relief::Relief,
+    result::Audit,
     skews,
     throttles::leftover_throttle,
     weak_spots::{idle_pods, overflowing, unreplicated},
 };
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Condition, Counts, DiskLimits, Feasibility, Finding, FindingCode,
-        FullestDirectory, Health, Judge, KafkaVersion, Ledger, NotChecked, Overview, SetBalance, Severity,
-        Sizes, Verdict,
+        BrokerLoad, Condition, Counts, DiskLimits, Feasibility, Finding, FindingCode, Judge, KafkaVersion,
+        Ledger, NotChecked, Severity, ShortReplicas, Sizes,
         balance::SetCount,
         by_name, causes,
         causes::remedy::Aims,
-        failed_directories, hollow_replicas, incomplete_demotion, incomplete_drain,
+        failed_directories, incomplete_demotion, incomplete_drain,
         partitions::{
             checks::{About, PODLESS, VACUOUS, ignored_rules, mixed_factors, narrow_pod, needs_all_replicas},
             condition::{is_electable, lagging},
@@ -44,7 +42,6 @@ use crate::{
     cluster::BrokerId,
     error::{Error, are, count_of, named},
     state::{ClusterState, Leader, NO_SIZES, PartitionState, ReplicaCounts, Row, TopicState},
-    value::Note,
 };
 
 /// Options for an audit.
@@ -56,80 +53,6 @@ pub struct AuditOptions {
     pub replication_factor: Option<usize>,
     /// The Kafka version, which determines when reassignments complete.
     pub kafka_version: KafkaVersion,
-}
-
-/// The spread of partitions across racks.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct RackSpread {
-    /// Number of partitions checked, or 0 if no rack is known.
-    pub partitions: u64,
-    /// Number of partitions that span fewer racks than they could, or `None` if none was checked.
-    pub narrow: Option<u64>,
-}
-
-/// The result of an audit.
-///
-/// ```json
-/// {"verdict": "findings", "counts": {"error": 1, "warning": 0, "info": 0},
-///  "findings": [{"code": "CANARY_OUTSIDE_POD", "severity": "error", "topic": "t", "partition": 9, "brokers": [1, 2], "cause": "ISOLATION_BROKEN",
-///                "message": "t-9: isolated partition has replicas on brokers 1, 2, outside pod canary"}],
-///  "causes": [{"code": "ISOLATION_BROKEN", "severity": "error", "message": "t-9: isolated partition has replicas on ...",
-///              "brokers": [], "topics": 1, "partitions": 1, "findings": {"CANARY_OUTSIDE_POD": 1},
-///              "advice": "move the replicas to brokers that the rules allow", "remedy": {"call": "isolate"}}],
-///  "isolation": {"partitions": {"part": 2, "whole": 20, "percent": "10"},
-///                "brokers": {"part": 3, "whole": 6, "percent": "50"}, "violations": 1, "podless": [], "holds": false},
-///  "health": {"partitions": 20, "offline": 0, "underReplicated": 0, "underMinIsr": 0, "underMinIsrSetting": 0,
-///             "atMinIsr": 0, "leaderNotPreferred": 0, "moving": 0},
-///  "racks": {"partitions": 20, "narrow": 0},
-///  "balance": [{"pod": null, "brokers": 3, "partitions": 18,
-///               "leaders": {"min": 6, "minBroker": 1, "max": 6, "maxBroker": 1, "total": 18},
-///               "replicas": {"min": 18, "minBroker": 1, "max": 18, "maxBroker": 1, "total": 54}}],
-///  "load": [{"broker": 1, "rack": null, "pod": "stable", "leaders": 6, "currentLeaders": 6, "replicas": 19}],
-///  "notChecked": [{"what": "isolation", "needs": "a canary pod and interval, or other rules"}], "notes": []}
-/// ```
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct Audit {
-    /// The overall result: fine if there are no warnings or errors.
-    pub verdict: Verdict,
-    /// The number of findings of each severity.
-    pub counts: Counts,
-    /// The findings, most severe first. Within a severity: rules, partitions and topics by name, brokers by id, broker
-    /// sets.
-    pub findings: Vec<Finding>,
-    /// The causes of the findings, most harmful first.
-    pub causes: Vec<Cause>,
-    /// Compliance with the isolation rules.
-    pub isolation: Isolation,
-    /// Partition counts by state.
-    pub health: Health,
-    /// The spread of partitions across racks.
-    pub racks: RackSpread,
-    /// The balance of each set of eligible brokers: first for partitions without a rule, then in rule order.
-    pub balance: Vec<SetBalance>,
-    /// The load on each broker in the cluster or the assignment, sorted by id.
-    pub load: Vec<BrokerLoad>,
-    /// Checks that were skipped because of missing input.
-    pub not_checked: Vec<NotChecked>,
-    /// Notes about the input.
-    pub notes: Vec<Note>,
-    /// The health check in words: availability, disks, leaders, failures and isolation.
-    pub overview: Overview,
-    /// The fullest log directory among those of known capacity, or `None` if there is none.
-    pub fullest_disk: Option<FullestDirectory>,
-    /// The broker that leads the most, or `None` if no live broker leads a partition.
-    pub busiest_leader: Option<BusiestLeader>,
-    /// The worst failure of one more broker.
-    pub worst_broker_failure: WorstFailure,
-    /// The worst failure of one rack, or `None` if racks are unknown or ignored.
-    pub worst_rack_failure: Option<WorstFailure>,
-    /// The data and disk use of each broker that reported its log directories.
-    pub disks: Vec<BrokerDisk>,
 }
 
 /// Audits a cluster.
@@ -179,6 +102,7 @@ struct Walk<'a> {
     health: HealthCount,
     failures: Failures<'a>,
     leadership: Leadership<'a>,
+    short_replicas: ShortReplicas,
     /// Whether a topic's minimum in sync is not known.
     lacks_min_isr: bool,
     /// Partitions that an election would give back to their preferred leader.
@@ -223,6 +147,7 @@ impl<'a> Walk<'a> {
             health: HealthCount::default(),
             failures: Failures::new(judge),
             leadership: Leadership::new(judge),
+            short_replicas: ShortReplicas::default(),
             lacks_min_isr: false,
             electable: 0,
             aims: Aims::default(),
@@ -232,6 +157,7 @@ impl<'a> Walk<'a> {
 
     fn topic(&mut self, topic: &'a TopicState, options: AuditOptions, sizes: &Sizes) -> Result<(), Error> {
         let sizes = sizes.of(topic);
+        self.short_replicas.add_topic(topic, sizes);
         let known = known_min_isr(topic, options.min_isr);
         self.lacks_min_isr |= known.is_none() && !topic.partitions.is_empty();
         let min_isr = known.unwrap_or(1);
@@ -247,13 +173,16 @@ impl<'a> Walk<'a> {
                 log_dirs: None,
                 removing: 0,
             };
-            let is_best_spread = self.placement(&row, &now.removing, is_exempt)?;
+            // Nearly every partition has a rack for each replica, which settles several checks at once.
+            let has_own_racks =
+                self.judge.knows_racks() && self.judge.racks_of(&now.replicas) == now.replicas.len();
+            let is_best_spread = self.placement(&row, &now.removing, is_exempt, has_own_racks)?;
             let condition = self.health(&row, now, min_isr, options.kafka_version);
             fewest = fewest.min(condition.assigned);
-            self.failures.add(now, &condition, is_best_spread);
-            self.leadership.add(now, &target, sizes);
+            self.failures.add(now, &condition, has_own_racks, is_best_spread);
             self.hosts.add((&topic.name, now.partition), &target, now.leader);
         }
+        self.leadership.add_topic(topic, sizes);
         if min_isr > 1 && fewest <= min_isr as usize {
             self.aims.highest_min_isr = self.aims.highest_min_isr.max(min_isr.into());
             self.out.findings.push(needs_all_replicas(&topic.name, min_isr, fewest));
@@ -278,7 +207,13 @@ impl<'a> Walk<'a> {
     }
 
     /// Checks where a partition's replicas are. Returns whether no finding asks for more racks.
-    fn placement(&mut self, row: &Row<'_>, leaving: &[BrokerId], is_exempt: bool) -> Result<bool, Error> {
+    fn placement(
+        &mut self,
+        row: &Row<'_>,
+        leaving: &[BrokerId],
+        is_exempt: bool,
+        has_own_racks: bool,
+    ) -> Result<bool, Error> {
         let (judge, out) = (self.judge, &mut *self.out);
         let set = judge.set_for(row.topic, row.partition)?;
         let inside = self.sets.get_mut(set).is_some_and(|set| set.add(row.replicas));
@@ -289,7 +224,9 @@ impl<'a> Walk<'a> {
             *replicas += row.replicas.len() as u64;
         }
         let mut about = About { row, findings: &mut out.findings };
-        about.duplicates();
+        if !has_own_racks {
+            about.duplicates();
+        }
         if !inside {
             let codes = [FindingCode::CanaryOutsidePod, FindingCode::OrdinaryInsidePod];
             out.isolation.violations += u64::from(about.misplaced(judge, set, codes));
@@ -302,7 +239,7 @@ impl<'a> Walk<'a> {
                 leaving,
             );
         }
-        let is_narrow = judge.knows_racks() && about.narrow(judge, set);
+        let is_narrow = !has_own_racks && judge.knows_racks() && about.narrow(judge, set);
         if judge.knows_racks() {
             out.racks.partitions += 1;
             *out.racks.narrow.get_or_insert_default() += u64::from(is_narrow);
@@ -384,7 +321,7 @@ impl<'a> Walk<'a> {
         for (set, most) in self.most_replicas.iter().enumerate() {
             findings.extend(narrow_pod(self.judge, set, *most));
         }
-        findings.extend(hollow_replicas(cluster.current, cluster.sizes, Severity::Info));
+        findings.extend(self.short_replicas.finding(Severity::Info));
         findings.extend(incomplete_drain(&self.judge.marks().retiring, &[], cluster.current, Severity::Info));
         findings.extend(incomplete_demotion(self.judge.marks(), cluster.current));
         let is_uneven = self.sets.iter().any(|count| count.is_uneven(self.judge));

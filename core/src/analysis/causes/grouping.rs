@@ -50,7 +50,7 @@ use crate::{
 ///  "message": "broker 3 is fenced: 17 partitions are under-replicated",
 ///  "brokers": [3], "topics": 4, "partitions": 17,
 ///  "findings": {"OFFLINE_BROKER": 1, "UNDER_REPLICATED": 17},
-///  "advice": "start the broker, or move its replicas to other brokers",
+///  "advice": "start the broker. If it will not return, move its replicas to other brokers",
 ///  "remedy": {"call": "drain", "brokerIds": [3]}, "remedyProven": true}
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -99,7 +99,7 @@ pub(crate) const START_OR_LOSE: &str =
 pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
     Some(match code {
         FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced => {
-            "start the broker, or move its replicas to other brokers"
+            "start the broker. If it will not return, move its replicas to other brokers"
         }
         FindingCode::BrokerShuttingDown => "wait until the broker is back",
         FindingCode::BrokerCordoned => "uncordon a log directory of the broker, or use another broker",
@@ -123,7 +123,7 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
         FindingCode::LeaderSkew | FindingCode::HotLeader => "reorder replicas to balance preferred leaders",
         FindingCode::RackDependency => {
-            "add brokers in another rack, and then move replicas to them with fill"
+            "add brokers in another rack, and then move replicas to them with podstripe fill"
         }
         FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
         FindingCode::LeadersNotPreferred => "elect the preferred leaders",

@@ -13,10 +13,11 @@ use crate::{
 impl Impact {
     /// Writes the overview, once the findings and causes are complete.
     pub(crate) fn summarize(&mut self, throttle: Option<NonZeroU64>) {
+        let copied = self.moves.replica_adds + self.moves.replica_continues;
         let lines = [
             self.copies(),
             self.tiered(),
-            self.removals(),
+            OverviewLine::removals(self.moves.replica_removes, copied),
             self.time(throttle),
             self.leader_changes(),
             self.coordinators(),
@@ -27,7 +28,7 @@ impl Impact {
             self.strays(),
         ];
         let problems = Problems { findings: &self.findings, causes: &self.causes };
-        let subject = match self.moves.replica_adds + self.moves.replica_continues {
+        let subject = match copied {
             0 => "the plan copies nothing between brokers".into(),
             count => format!("the plan copies {}", count_of("replica", count)),
         };
@@ -45,10 +46,8 @@ impl Impact {
         if moves.replica_continues > 0 {
             parts.push(format!("the rest of {} in progress", count_of("replica", moves.replica_continues)));
         }
-        let of_size = if self.bytes.full_local.is_none() { ", of unknown size" } else { "" };
-        let line = OverviewLine::new("copies", format!("{}{of_size}", joined(&parts)));
-        let before = if self.bytes.unknown.is_empty() { ", " } else { ", at least " };
-        (!parts.is_empty()).then(|| line.with_size(before, self.bytes.full_local))
+        let lacks_sizes = !self.bytes.unknown.is_empty();
+        (!parts.is_empty()).then(|| OverviewLine::copies(&joined(&parts), self.bytes.full_local, lacks_sizes))
     }
 
     fn tiered(&self) -> Option<OverviewLine> {
@@ -63,12 +62,6 @@ impl Impact {
             parts.push("starting from the last tiered offset copies only".into());
         }
         (!parts.is_empty()).then(|| OverviewLine::new("tiered", parts.join("; ")).with_size(" ", shorter))
-    }
-
-    fn removals(&self) -> Option<OverviewLine> {
-        let moves = &self.moves;
-        let surplus = moves.replica_removes.saturating_sub(moves.replica_adds + moves.replica_continues);
-        (surplus > 0).then(|| OverviewLine::new("removes", count_of("replica", surplus)))
     }
 
     fn time(&self, throttle: Option<NonZeroU64>) -> Option<OverviewLine> {
@@ -91,15 +84,13 @@ impl Impact {
     }
 
     fn leader_changes(&self) -> Option<OverviewLine> {
-        let gets =
-            |count: u64| format!("{} get{}", count_of("partition", count), if count == 1 { "s" } else { "" });
-        let text = match (self.leaders.preferred_changed, self.leaders.forced_changes) {
-            (0, 0) => return None,
-            (0, forced) => {
-                format!("{} another leader, because the current one loses its replica", gets(forced))
-            }
-            (preferred, _) => format!("{} another preferred leader", gets(preferred)),
-        };
+        let forced = self.leaders.forced_changes;
+        if self.leaders.preferred_changed > 0 || forced == 0 {
+            return OverviewLine::preferred_leaders(self.leaders.preferred_changed);
+        }
+        let get = if forced == 1 { "gets" } else { "get" };
+        let partitions = count_of("partition", forced);
+        let text = format!("{partitions} {get} another leader, because the current one loses its replica");
         Some(OverviewLine::new("leaders", text))
     }
 

@@ -54,6 +54,14 @@ impl OverviewLine {
         Self { severity, ..self }
     }
 
+    /// Names the lines that need attention, if any do.
+    pub(crate) fn attention(lines: &[Self]) -> Option<String> {
+        let mut marked: Vec<&str> =
+            lines.iter().filter(|it| it.severity.is_some()).map(|it| it.label).collect();
+        marked.dedup();
+        (!marked.is_empty()).then(|| format!("needs attention: {}", marked.join(", ")))
+    }
+
     /// Appends a size, if it is known.
     pub(crate) fn with_size(mut self, before: &str, bytes: Option<Decimal>) -> Self {
         if let Some(bytes) = bytes {
@@ -112,12 +120,11 @@ impl<'a> Problems<'a> {
 
     /// Returns the headline above these lines. `subject` says what is fine, if it is.
     pub(crate) fn verdict(self, subject: &str, lines: &[OverviewLine]) -> String {
-        let marked: Vec<&str> = lines.iter().filter(|it| it.severity.is_some()).map(|it| it.label).collect();
-        match self.count() {
-            Some(count) => format!("findings: {count}"),
-            None if !marked.is_empty() => format!("needs attention: {}", marked.join(", ")),
-            None if self.findings.is_empty() => format!("fine: {subject}"),
-            None => format!("fine, but see the info below: {subject}"),
+        match (self.count(), OverviewLine::attention(lines)) {
+            (Some(count), _) => format!("findings: {count}"),
+            (None, Some(attention)) => attention,
+            (None, None) if self.findings.is_empty() => format!("fine: {subject}"),
+            (None, None) => format!("fine, but see the info below: {subject}"),
         }
     }
 

@@ -172,7 +172,7 @@ pub(crate) fn diff_with_recreated(
 }
 
 /// Like [`diff`] for a plan, but does not list the changed partitions.
-pub(crate) fn diff_totals(before: &[Row<'_>], plan: &[Row<'_>]) -> Diff {
+pub(super) fn diff_totals(before: &[Row<'_>], plan: &[Row<'_>]) -> Diff {
     compare_rows([before, plan], true, &BTreeSet::new(), false)
 }
 

@@ -2,10 +2,10 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::diff::{BrokerChange, Diff, DiffSummary, diff_totals};
+use super::diff::{BrokerChange, DiffSummary};
 use crate::{
     analysis::{
-        BrokerDisk, BrokerIndex, Judge, OverviewLine, Severity, Sizes, Topics,
+        BrokerDisk, Judge, Leadership, OverviewLine, Severity, Sizes, Topics,
         fair_share::tolerance::{FAIR, FAR_ABOVE, tiny_bytes},
         located, percent_tenths,
         redundancy::added_rack_outage,
@@ -46,31 +46,37 @@ struct Growth<'a> {
 impl PlanEffect<'_> {
     /// Returns the lines, without those that would report no change.
     pub(crate) fn lines(&self) -> Vec<OverviewLine> {
+        let topics = Topics::named_in(self.rows, Some(self.current));
         [
-            self.copies(),
-            self.removals(),
-            self.leaders(),
+            self.copies(&topics),
+            OverviewLine::removals(self.summary.replicas_removed, self.summary.replicas_added),
+            OverviewLine::preferred_leaders(self.summary.preferred_leader_changes),
+            self.busiest_leader(&topics),
             self.fullest_disk(),
             self.side_effect(),
-            self.rack_failure(),
+            self.rack_failure(&topics),
         ]
         .into_iter()
         .flatten()
         .collect()
     }
 
-    fn copies(&self) -> Option<OverviewLine> {
+    fn copies(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
         let added = self.summary.replicas_added;
         if added == 0 {
             return (self.summary.partitions_order_only > 0)
-                .then(|| OverviewLine::new("copies", "no data; replicas are only reordered"))
+                .then(|| {
+                    OverviewLine::new(
+                        "copies",
+                        "no data; replicas are only reordered, and apply elects the new leaders",
+                    )
+                })
                 .filter(|_| self.summary.replicas_removed == 0);
         }
-        let topics = Topics::named_in(self.rows, Some(self.current));
         let mut bytes = None;
         let mut unknown = 0;
         for row in self.rows {
-            let Some((topic, now)) = located(&topics, row) else { continue };
+            let Some((topic, now)) = located(topics, row) else { continue };
             let copies = missing(row.replicas, &now.target()).len();
             match self.sizes.of(topic).partition(now) {
                 _ if copies == 0 => {}
@@ -78,25 +84,34 @@ impl PlanEffect<'_> {
                 None => unknown += 1,
             }
         }
-        let replicas = count_of("replica", added);
-        Some(match bytes {
-            None => OverviewLine::new("copies", format!("{replicas}, of unknown size")),
-            Some(bytes) => OverviewLine::new("copies", replicas)
-                .with_size(if unknown > 0 { ", at least " } else { ", " }, Some(bytes.into())),
-        })
+        Some(OverviewLine::copies(&count_of("replica", added), bytes.map(Into::into), unknown > 0))
     }
 
-    /// A replica that moves is removed too, so only a surplus is worth a line.
-    fn removals(&self) -> Option<OverviewLine> {
-        let surplus = self.summary.replicas_removed.saturating_sub(self.summary.replicas_added);
-        (surplus > 0).then(|| OverviewLine::new("removes", count_of("replica", surplus)))
-    }
-
-    fn leaders(&self) -> Option<OverviewLine> {
-        let count = self.summary.preferred_leader_changes;
-        let get = if count == 1 { "gets" } else { "get" };
-        let text = format!("{} {get} another preferred leader", count_of("partition", count));
-        (count > 0).then(|| OverviewLine::new("leaders", text))
+    /// Returns the effect of a plan that only changes leaders. The table of brokers has their counts, but not their data.
+    fn busiest_leader(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
+        if self.summary.partitions_with_data_move > 0 || self.summary.preferred_leader_changes == 0 {
+            return None;
+        }
+        let mut leadership = Leadership::new(self.judge);
+        for topic in &self.current.topics {
+            leadership.add_topic(topic, self.sizes.of(topic));
+        }
+        let before = leadership.busiest_preferred()?;
+        for row in self.rows {
+            if let Some((topic, now)) = located(topics, row) {
+                leadership.reorder(now, row.replicas, self.sizes.of(topic));
+            }
+        }
+        let after = leadership.busiest_preferred()?;
+        let text = format!(
+            "{} times the average {} now (broker {}), and {} afterwards (broker {})",
+            before.times_mean(),
+            before.measure(),
+            before.broker,
+            after.times_mean(),
+            after.broker
+        );
+        (before.times_mean() != after.times_mean()).then(|| OverviewLine::new("busiest leader", text))
     }
 
     fn fullest_disk(&self) -> Option<OverviewLine> {
@@ -157,9 +172,8 @@ impl PlanEffect<'_> {
         Some(OverviewLine::new("side effect", text).marked(Some(Severity::Info)))
     }
 
-    fn rack_failure(&self) -> Option<OverviewLine> {
-        let topics = Topics::named_in(self.rows, Some(self.current));
-        let added = added_rack_outage(self.rows, self.judge, &topics, self.min_isr);
+    fn rack_failure(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
+        let added = added_rack_outage(self.rows, self.judge, topics, self.min_isr);
         let (count, effect) = match added.offline {
             0 => (added.below_min_isr, "reject writes with acks=all"),
             offline => (offline, "go offline"),
@@ -223,45 +237,4 @@ impl PlanEffect<'_> {
         (own < largest)
             .then(|| format!(", because rack {} has only {}", brief(rack), count_of("broker", own)))
     }
-}
-
-/// Compares a plan with the partitions that it names, and counts the load of the whole cluster before and after it.
-///
-/// The brokers are those that are registered, and those that the plan concerns.
-#[cfg_attr(hot_paths, optimize(speed))]
-pub(crate) fn plan_totals(rows: &[Row<'_>], current: &ClusterState, registered: &[BrokerId]) -> Diff {
-    let topics = Topics::named_in(rows, Some(current));
-    let targets: Vec<_> = rows.iter().filter_map(|row| Some((row, located(&topics, row)?.1))).collect();
-    let targets: Vec<_> = targets.into_iter().map(|(row, now)| (row, now, now.target())).collect();
-    let before: Vec<Row<'_>> = targets
-        .iter()
-        .map(|(row, now, replicas)| Row {
-            replicas,
-            log_dirs: now.log_dirs.as_deref().filter(|_| !now.is_moving()),
-            removing: 0,
-            ..**row
-        })
-        .collect();
-    let mut diff = diff_totals(&before, rows);
-    let index = BrokerIndex::new(diff.brokers.iter().map(|it| it.broker).chain(registered.iter().copied()));
-    let mut brokers: Vec<_> =
-        index.ids().iter().map(|id| BrokerChange { broker: *id, ..BrokerChange::default() }).collect();
-    for now in current.topics.iter().flat_map(|topic| &topic.partitions) {
-        for (position, id) in now.target().iter().enumerate() {
-            if let Some(load) = index.place(*id).and_then(|at| brokers.get_mut(at)) {
-                load.replicas_before += 1;
-                load.preferred_leaders_before += u64::from(position == 0);
-            }
-        }
-    }
-    for load in &mut brokers {
-        let at = diff.brokers.binary_search_by_key(&load.broker, |it| it.broker).ok();
-        let planned = at.and_then(|at| diff.brokers.get(at)).copied().unwrap_or_default();
-        load.replicas_after =
-            (load.replicas_before + planned.replicas_after).saturating_sub(planned.replicas_before);
-        load.preferred_leaders_after = (load.preferred_leaders_before + planned.preferred_leaders_after)
-            .saturating_sub(planned.preferred_leaders_before);
-    }
-    diff.brokers = brokers;
-    diff
 }

@@ -7,7 +7,7 @@ use crate::{
     analysis::{Finding, FindingCode, Judge, QuorumReach, Severity, Share},
     cluster::BrokerId,
     error::{Error, count_of, named},
-    state::ClusterState,
+    state::{ClusterState, Quorum},
 };
 
 /// Returns the ways in which a bad build on `canaries`, which are sorted, reaches more than the canary partitions.
@@ -49,20 +49,27 @@ pub(super) fn containment(
         let message = format!("{reach}, which is over the limit of {limit}%");
         findings.push(Finding::new(FindingCode::ExposureTooHigh, Severity::Error, message));
     }
-    if let Some(quorum) = safeguards.quorum {
-        let voters: Vec<BrokerId> = quorum.voters.iter().copied().filter(|id| is_canary(*id)).collect();
-        if !voters.is_empty()
-            && QuorumReach::new(judge, current, quorum, is_canary).keeps_majority == Some(false)
-        {
-            let message = format!(
-                "the controller quorum has no majority without {} of the canary pod, so a bad build can stop the whole \
-                 cluster; keep a majority of healthy voters outside the pod",
-                named(&voters)
-            );
-            findings.push(
-                Finding::new(FindingCode::QuorumInPod, Severity::Warning, message).with_brokers(voters),
-            );
-        }
-    }
+    findings.extend(safeguards.quorum.and_then(|quorum| quorum_in_pod(current, judge, canaries, quorum)));
     Ok(findings)
+}
+
+/// Warns if the controller quorum has no majority without `canaries`, which are sorted.
+pub(crate) fn quorum_in_pod(
+    current: &ClusterState,
+    judge: &Judge<'_>,
+    canaries: &[BrokerId],
+    quorum: &Quorum,
+) -> Option<Finding> {
+    let is_canary = |id: BrokerId| canaries.binary_search(&id).is_ok();
+    let voters: Vec<BrokerId> = quorum.voters.iter().copied().filter(|id| is_canary(*id)).collect();
+    if voters.is_empty() || QuorumReach::new(judge, current, quorum, is_canary).keeps_majority != Some(false)
+    {
+        return None;
+    }
+    let message = format!(
+        "the controller quorum has no majority without {} of the canary pod, so a bad build can stop the whole \
+         cluster; keep a majority of healthy voters outside the pod",
+        named(&voters)
+    );
+    Some(Finding::new(FindingCode::QuorumInPod, Severity::Warning, message).with_brokers(voters))
 }

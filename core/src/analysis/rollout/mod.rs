@@ -31,6 +31,7 @@ mod options;
 use alloc::{format, string::String, vec, vec::Vec};
 use serde::Serialize;
 
+pub(crate) use self::containment::quorum_in_pod;
 pub(crate) use self::options::Safeguards;
 pub use self::{
     constraints::WaitingBroker,

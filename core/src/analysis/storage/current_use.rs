@@ -120,7 +120,7 @@ impl<'a> CurrentUse<'a> {
             return None;
         }
         let message = format!(
-            "disks are over {high}% full on {}, and over {}% is a warning",
+            "disks are over {high}% full on {}; warnings start above {}%",
             named(&brokers),
             self.limit_percent
         );

@@ -102,13 +102,22 @@ pub(crate) fn relied_on<'t>(now: &PartitionState, target: &'t [BrokerId]) -> &'t
 
 /// The short replicas that were found.
 #[derive(Default)]
-struct Found {
+pub(crate) struct ShortReplicas {
     brokers: BTreeSet<BrokerId>,
     partitions: Vec<String>,
     has_hollow: bool,
 }
 
-impl Found {
+impl ShortReplicas {
+    /// Adds all those of a topic.
+    pub(crate) fn add_topic(&mut self, topic: &TopicState, sizes: TopicSizes<'_>) {
+        if sizes.has_uneven_replicas() {
+            for now in &topic.partitions {
+                self.add(topic, sizes, now, &now.replicas);
+            }
+        }
+    }
+
     /// Adds those on these brokers.
     fn add(&mut self, topic: &TopicState, sizes: TopicSizes<'_>, now: &PartitionState, brokers: &[BrokerId]) {
         let mut short = sizes.short_replicas(topic, now);
@@ -121,7 +130,7 @@ impl Found {
     }
 
     /// Returns a finding of this severity, or an info if none is hollow.
-    fn finding(self, severity: Severity) -> Option<Finding> {
+    pub(crate) fn finding(self, severity: Severity) -> Option<Finding> {
         let severity = if self.has_hollow { severity } else { Severity::Info };
         let brokers = Vec::from_iter(self.brokers);
         let message = format!(
@@ -137,21 +146,16 @@ impl Found {
 
 /// Reports all short replicas.
 pub(crate) fn hollow_replicas(current: &ClusterState, sizes: &Sizes, severity: Severity) -> Option<Finding> {
-    let mut found = Found::default();
+    let mut found = ShortReplicas::default();
     for topic in &current.topics {
-        let sizes = sizes.of(topic);
-        if sizes.has_uneven_replicas() {
-            for now in &topic.partitions {
-                found.add(topic, sizes, now, &now.replicas);
-            }
-        }
+        found.add_topic(topic, sizes.of(topic));
     }
     found.finding(severity)
 }
 
 /// Reports the short replicas that a plan relies on.
 pub(crate) fn hollow_in_plan(moves: &[Row<'_>], topics: &Topics<'_>, sizes: &Sizes) -> Option<Finding> {
-    let mut found = Found::default();
+    let mut found = ShortReplicas::default();
     for row in moves {
         if let Some((topic, now)) = located(topics, row) {
             found.add(topic, sizes.of(topic), now, relied_on(now, row.replicas));

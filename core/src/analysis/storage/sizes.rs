@@ -13,14 +13,6 @@ impl Sizes {
     pub(crate) fn of(&self, topic: &TopicState) -> TopicSizes<'_> {
         TopicSizes { all: self, logs: self.logs_of(&topic.name) }
     }
-
-    /// Returns the mean size of a replica, or `None` if no replica is known to hold data.
-    pub(crate) fn mean(&self) -> Option<u64> {
-        let logs = self.topics().flat_map(|(_, logs)| logs).filter(|log| !log.is_future);
-        let (total, count) =
-            logs.fold((0, 0), |(total, count), log| (total + u128::from(log.size.unsigned_abs()), count + 1));
-        u64::try_from(total.div_ceil(count.max(1))).ok().filter(|mean| *mean > 0)
-    }
 }
 
 /// The replica sizes of one topic.
@@ -31,6 +23,11 @@ pub(crate) struct TopicSizes<'s> {
 }
 
 impl<'s> TopicSizes<'s> {
+    /// Returns whether no size of the topic is known.
+    pub(crate) const fn is_empty(self) -> bool {
+        self.logs.is_empty()
+    }
+
     /// Returns the bytes that a new replica copies: the size of the leader's replica, or else of the largest one that is
     /// in sync. A replica that is behind says nothing about the size of its partition.
     #[cfg_attr(hot_paths, optimize(speed))]

@@ -60,22 +60,9 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` without a list of brokers.
     pub fn preflight(&self, options: &PreflightOptions) -> Result<Preflight, Error> {
-        let ruled @ RuledCluster { cluster, rules, rack_aware, .. } = self.listed_brokers()?;
-        let (mut topics, required) = (options.topics.clone(), &options.replication_factors);
-        // The one topic of `kcat -L -t` says nothing about the cluster if that output was given for its brokers.
-        let is_incidental = self.scope.has_implied_topics && self.coverage() == Coverage::Partial;
-        let current = if is_incidental { None } else { self.topics() };
-        if let Some(current) = current {
-            add_current(&mut topics, current);
-        }
-        let factors = factors_of(required, &topics);
-        if options.internal_topics.unwrap_or(true) {
-            add_internal(&mut topics);
-        }
-        let what_if = options.what_if.as_ref();
-        let mut found =
-            analysis::preflight::preflight(cluster, rules, *rack_aware, &topics, &factors, required, what_if);
-        if let Some(current) = current.filter(|_| !rules.as_slice().is_empty()) {
+        let ruled @ RuledCluster { cluster, rules, .. } = self.listed_brokers()?;
+        let mut found = self.preflight_of_counts(options)?;
+        if let Some(current) = self.representative_topics().filter(|_| !rules.as_slice().is_empty()) {
             let (sizes, limits) =
                 (self.sizes().unwrap_or(&NO_SIZES), self.disk_limits(options.max_disk_percent));
             // Conflicting rules are already a finding.
@@ -89,6 +76,28 @@ impl ClusterModel<'_> {
         (found.verdict, found.counts) =
             InputFindings::take(&mut found.notes, cluster).add_to(&mut found.findings);
         Ok(found)
+    }
+
+    /// Returns the part of a preflight check that needs only the numbers of brokers and partitions.
+    pub(in crate::api) fn preflight_of_counts(&self, options: &PreflightOptions) -> Result<Preflight, Error> {
+        let RuledCluster { cluster, rules, rack_aware, .. } = self.listed_brokers()?;
+        let mut topics = options.topics.clone();
+        if let Some(current) = self.representative_topics() {
+            add_current(&mut topics, current);
+        }
+        let required = &options.replication_factors;
+        let factors = factors_of(required, &topics);
+        if options.internal_topics.unwrap_or(true) {
+            add_internal(&mut topics);
+        }
+        let what_if = options.what_if.as_ref();
+        Ok(analysis::preflight::preflight(cluster, rules, *rack_aware, &topics, &factors, required, what_if))
+    }
+
+    fn representative_topics(&self) -> Option<&ClusterState> {
+        // The one topic of `kcat -L -t` says nothing about the cluster if that output was given for its brokers.
+        let is_incidental = self.scope.has_implied_topics && self.coverage() == Coverage::Partial;
+        if is_incidental { None } else { self.topics() }
     }
 }
 

@@ -80,7 +80,7 @@ impl ClusterModel<'_> {
         };
         let sample = self.cluster.judged(|judge| sample(judge, &input)).ok().filter(|sample| sample.fits)?;
         let small = self.for_topics(sample.state);
-        let planned = small.run(&task).ok()?;
+        let planned = small.run_without_overview(&task).ok()?;
         let is_harmful =
             |it: &Finding| it.severity == Severity::Error || it.code == FindingCode::MoveBlocksWrites;
         if planned.plan.entries.is_empty() || planned.findings.iter().any(is_harmful) {

@@ -144,7 +144,7 @@ impl ClusterModel<'_> {
         let mut lines = Vec::new();
         if let Some(current) = self.topics().filter(|_| !self.scope.has_implied_topics) {
             lines = self.cluster.judged(|judge| {
-                let Diff { summary, brokers, .. } = plan_totals(rows, current, judge.index().ids());
+                let Diff { summary, brokers, .. } = plan_totals(rows, current);
                 validation.brokers = brokers;
                 if summary.only_after == 0 {
                     subject = format!(
@@ -295,7 +295,7 @@ pub struct Validation {
     pub notes: Vec<Note>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
-    /// The load on each broker across all topics, before and after the plan. Empty without the current assignment.
+    /// The load on each broker that has replicas, before and after the plan. Empty without the current assignment.
     pub brokers: Vec<BrokerChange>,
     /// The verdict, and what the plan changes and costs, in words.
     pub overview: Overview,

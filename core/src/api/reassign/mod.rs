@@ -3,6 +3,7 @@
 pub(super) mod batches;
 pub(super) mod elect;
 pub(super) mod planners;
+mod pod_risks;
 pub(super) mod rebalance;
 pub(super) mod request;
 pub(super) mod rollback;

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use core::num::NonZeroU16;
 
 use crate::{
-    analysis::{FindingCode, InputFindings, Judge, NotChecked, failed_directories},
+    analysis::{DiskLimits, FindingCode, InputFindings, Judge, NotChecked, failed_directories},
     api::{
         model::{
             cluster::ClusterModel,
@@ -294,23 +294,39 @@ impl ClusterModel<'_> {
         })
     }
 
-    pub(in crate::api) fn run(
-        &self,
-        Task { goal, limits, demote, rebalances, max_disk_percent }: &Task,
-    ) -> Result<Reassigned, Error> {
-        let (cluster, current) = (self.ruled_brokers()?, self.partitions()?);
+    pub(super) fn run(&self, task: &Task) -> Result<Reassigned, Error> {
+        let mut planned = self.run_without_overview(task)?;
+        let disks = self.disk_limits(task.max_disk_percent);
+        let input = self.plan_input(task, &disks)?;
+        self.cluster.judged(|judge| {
+            let is_isolating = task.goal == Goal::Isolate && !planned.plan.entries.is_empty();
+            let risks = if is_isolating { self.pod_risks(judge)? } else { Vec::new() };
+            planned.summarize(judge, &input, risks);
+            Ok(planned)
+        })
+    }
+
+    fn plan_input<'a>(&'a self, task: &'a Task, disks: &'a DiskLimits) -> Result<PlanInput<'a>, Error> {
+        let sizes = self.sizes().unwrap_or(&NO_SIZES);
+        Ok(PlanInput {
+            kafka_version: self.kafka_version(),
+            min_isr: self.min_isr,
+            demote: &task.demote,
+            rebalances: task.rebalances,
+            known: self.known(None, None),
+            ..PlanInput::new(self.partitions()?, &task.goal, &task.limits, sizes, disks)
+        })
+    }
+
+    /// Returns a plan that only another call reads.
+    pub(in crate::api) fn run_without_overview(&self, task: &Task) -> Result<Reassigned, Error> {
+        let Task { goal, limits, rebalances, .. } = task;
+        let cluster = self.ruled_brokers()?;
+        let disks = self.disk_limits(task.max_disk_percent);
+        let input = self.plan_input(task, &disks)?;
         if *goal == Goal::Isolate && cluster.rules.as_slice().is_empty() {
             return Err(missing("canary", "the canary pod and interval, or other rules to follow"));
         }
-        let disks = self.disk_limits(*max_disk_percent);
-        let input = PlanInput {
-            kafka_version: self.kafka_version(),
-            min_isr: self.min_isr,
-            demote,
-            rebalances: *rebalances,
-            known: self.known(None, None),
-            ..PlanInput::new(current, goal, limits, self.sizes().unwrap_or(&NO_SIZES), &disks)
-        };
         let mut planned = cluster.judged(|judge| {
             check_receivers(judge, goal, limits)?;
             reassign::plan(judge, &input)
@@ -338,10 +354,7 @@ impl ClusterModel<'_> {
             .with(storage)
             .explained_in(&mut planned.causes)
             .add_to(&mut planned.findings);
-        cluster.judged(|judge| {
-            planned.summarize(judge, &input);
-            Ok(planned)
-        })
+        Ok(planned)
     }
 }
 

@@ -14,7 +14,7 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     reassign::{Goal, Limits, Reassigned},
     setter::setter,
-    state::{ClusterState, LogDirs},
+    state::{ClusterState, LogDirs, Quorum},
     value::{Note, Value},
 };
 
@@ -44,6 +44,7 @@ adapter! {
             current, cluster, min_insync_replicas, kafka_version, notes(&PARTS), disks(task.max_disk_percent),
             /// Brokers are balanced by them, and `max_bytes` needs them.
             log_dirs,
+            quorum,
         }
         /// The goal of the plan.
         pub goal: Goal => task.goal,

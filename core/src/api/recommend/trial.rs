@@ -31,7 +31,7 @@ use crate::{
             trial::Trial,
         },
     },
-    reassign::{PartitionMove, Reassigned},
+    reassign::{Goal, PartitionMove, Reassigned},
     state::{ClusterState, NO_SIZES, PlacementDetails, Sizes},
     value::Decimal,
 };
@@ -61,7 +61,8 @@ impl ClusterModel<'_> {
         let has_partitions = self.partitions().is_ok();
         let mut planned = Reassigned::default();
         if has_partitions {
-            planned = model.isolate(&PlanOptions::default().max_disk_percent(max_disk_percent))?;
+            let options = PlanOptions::default().max_disk_percent(max_disk_percent);
+            planned = model.run_without_overview(&model.task(Goal::Isolate, &options)?)?;
         }
         let options = ImpactOptions::default().exposed_brokers(members.to_vec());
         let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;

@@ -18,7 +18,7 @@ use crate::{
     analysis::{
         BrokerChange, DiskLimits, Finding, FindingCode, InputFindings, Judge, PodDisks,
         impact::{Impact, Input, impact},
-        with_pod_of,
+        plan_totals, with_pod_of,
     },
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, count_of},
@@ -32,7 +32,7 @@ use crate::{
         },
         ruled_cluster::RuledCluster,
     },
-    reassign::{self, Goal, Limits, PlanInput, Reassigned, broker_changes},
+    reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
     state::{ClusterState, NO_SIZES, Plan, PlanEntry, Sizes, is_internal},
     value::{Decimal, quoted},
@@ -194,7 +194,7 @@ struct Made {
 
 impl Made {
     fn new(current: &ClusterState, plan: Plan) -> Self {
-        Self { brokers: broker_changes(current, &plan), plan, findings: Vec::new(), seed: None }
+        Self { brokers: plan_totals(&plan.rows(), current).brokers, plan, findings: Vec::new(), seed: None }
     }
 }
 

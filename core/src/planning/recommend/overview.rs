@@ -22,10 +22,17 @@ impl Recommendation {
         if self.findings.iter().any(|it| it.code == FindingCode::QuorumUnknown) {
             not_checked.retain(|check| *check != NotChecked::QUORUM);
         }
-        for choice in self.choices.iter_mut().chain(&mut self.nearest).chain(&mut self.current) {
+        let keeps_current = self.choices.iter().any(|it| it.tradeoff == Tradeoff::Current);
+        let recommended = self.choices.len();
+        let all = self.choices.iter_mut().chain(&mut self.nearest).chain(&mut self.current);
+        for (at, choice) in all.enumerate() {
             let mut findings: Vec<Finding> = self.findings.iter().chain(&choice.findings).cloned().collect();
             Counts::ordered(&mut findings);
-            let state = if choice.tradeoff == Tradeoff::Current { "keep" } else { "use" };
+            let state = match choice.tradeoff {
+                Tradeoff::Current if keeps_current => "keep",
+                _ if at < recommended => "use",
+                _ => "not recommended:",
+            };
             let brokers: Vec<String> = choice.pod_brokers.iter().map(|id| format!("{id}")).collect();
             let headline = format!(
                 "{state} broker{} {} as pod {}, with interval {3} (1 in {3} partitions of each topic)",
@@ -51,11 +58,8 @@ impl RecommendedChoice {
     fn lines(&self, exempt: &ExemptTopics) -> Vec<OverviewLine> {
         let mut lines = self.exposure_lines();
         if self.replicas_moved > 0 {
-            let before = if self.sizes_unknown > 0 { ", at least " } else { ", " };
-            lines.push(
-                OverviewLine::new("copies", count_of("replica", self.replicas_moved))
-                    .with_size(before, self.bytes_moved),
-            );
+            let replicas = count_of("replica", self.replicas_moved);
+            lines.push(OverviewLine::copies(&replicas, self.bytes_moved, self.sizes_unknown > 0));
             lines.push(OverviewLine::new("fullest disk", self.fullest()));
         }
         if let Some(racks) =
@@ -69,7 +73,8 @@ impl RecommendedChoice {
             );
             lines.push(OverviewLine::new("racks", text));
         }
-        let load = format!("a pod broker holds {}% of the data of another broker", self.pod_load_percent);
+        let load =
+            format!("a broker in the pod holds {}% as much data as one outside it", self.pod_load_percent);
         lines.push(OverviewLine::new("pod load", load));
         lines.push(OverviewLine::new("coverage", self.coverage_text()));
         let mut names: Vec<String> = exempt.internal.then(|| "internal topics".into()).into_iter().collect();
@@ -98,9 +103,10 @@ impl RecommendedChoice {
         if let Some((now, then)) = before.bytes_percent.as_ref().zip(after.bytes_percent.as_ref()) {
             lines.push(OverviewLine::new("exposed data", format!("{now}%{}", change(format!("{then}%")))));
         }
-        let reason = if after.offline > before.offline { ": canary partitions are only there" } else { "" };
+        let reason =
+            if after.offline > before.offline { ", because it holds all their replicas" } else { "" };
         let offline = count_of("partition", before.offline);
-        let text = format!("takes {offline} offline{}{reason}", change(format!("{}", after.offline)));
+        let text = format!("would take {offline} offline{}{reason}", change(format!("{}", after.offline)));
         lines.push(OverviewLine::new("pod failure", text));
         lines
     }

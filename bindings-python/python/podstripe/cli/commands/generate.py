@@ -73,11 +73,12 @@ def generate(
 
     def report(page: Page) -> None:
         changes = podstripe.diff(generated.current, generated.proposed)
-        write_proposal(page, cluster, generated, changes, run.saved_as)
+        write_proposal(page, cluster, generated, changes, run.saved_as, options.source.bootstrap_server)
 
     return Result(
         generated,
         report,
+        shows_warnings=True,
         formats={
             "--text": lambda: cluster.generate_text(**request),
             "--reassignment-json": generated.to_reassignment_json,

@@ -102,6 +102,7 @@ def _plan(
     impact = None if run.format or is_empty else cluster.impact(planned.plan, throttle=throttle)
     remarks = [] if run.format in (None, "--json") else finding_lines(planned)
     server = options.cluster.source.bootstrap_server
+    limit = goal.get("max_disk_percent")
     if is_empty:
         remarks.append(planned.overview.headline + " (pass --partial to plan the rest)" * is_withheld(planned))
     elif run.format == "--reassignment-json" and not planned.counts["error"] and has_own_stderr():
@@ -109,7 +110,7 @@ def _plan(
         remarks += ["to get the rollback: run this again with --rollback-json > rollback.json", *recipe_lines(recipe)]
     return Result(
         planned,
-        lambda page: write_plan_report(page, cluster, planned, impact, throttle, run.saved_as, server),
+        lambda page: write_plan_report(page, cluster, planned, impact, throttle, run.saved_as, server, limit),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=remarks,
         keeps_output=is_empty and bool(planned.unreachable or planned.remaining),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated
 
 from ..framework.cluster import ClusterOptions, GroupsFile
@@ -39,6 +40,8 @@ def validate(
     from ..reports.validate import write_validation
 
     cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), "validate")
-    checked = cluster.validate(moves, half=half, max_disk_percent=max_disk_percent)
+    check = partial(cluster.validate, moves, half=half, max_disk_percent=max_disk_percent)
+    checked = check()
     file = str(plan) if plan is not None and half is None and plan.is_file() else None
-    return Result(checked, lambda page: write_validation(page, checked, cluster, file, options.source.bootstrap_server))
+    server = options.source.bootstrap_server
+    return Result(checked, lambda page: write_validation(page, checked, check(for_apply=True), cluster, file, server))

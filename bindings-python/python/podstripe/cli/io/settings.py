@@ -66,6 +66,11 @@ def file_defaults() -> dict[str, object]:
     return {name.replace("-", "_"): [value] if name in LISTS else value for name, value in from_file.items() if value}
 
 
+def setting(name: str) -> str | None:
+    """Returns a setting from its variable or the file, whatever the command line says."""
+    return os.environ.get(variable(name)) or from_file.get(name)
+
+
 def is_typed(option: str) -> bool:
     """Returns whether an option is on the command line. A setting is ignored where it does not apply."""
     return any(argument.split("=")[0] == option for argument in sys.argv)

@@ -16,6 +16,7 @@ from ..layout.page import BLANK, Tone, open_log, write_bytes
 from ..layout.summary import Fact, write_summary
 from .sections.broker_table import write_brokers
 from .sections.findings import write_not_checked, write_problems
+from .sections.next_steps import CONSENT
 from .sections.overview import facts
 
 Step = TypeVar("Step", ApplyStep, DeployStep, ProbeStep)
@@ -31,19 +32,6 @@ PROGRESS_STEPS = 20
 INDENT = " " * len("00:00:00  ")
 TONES = {"done": Tone.GOOD, "waiting": Tone.WARNING, "stopped": Tone.BAD, "rejected": Tone.BAD}
 DRIVER_FIELDS = ("memory", "watching", "baseline", "inspecting")
-CONSENT = {
-    "REPLICATION_FACTOR_CHANGE": "--allow-replication-factor-change if the change is intended",
-    "ISOLATION_BROKEN": "--allow-isolation-violations if that is intended",
-    "MOVE_BLOCKS_WRITES": "--allow-blocked-writes if these writes may fail during the copy",
-    "DISK_FULL": "--max-disk-percent to raise the limit",
-    "RESTART_NEEDS_DOWNTIME": "--allow-downtime to restart them anyway",
-    "NO_ISOLATED_PARTITION": "--allow-uncontained to deploy anyway",
-    "QUORUM_IN_POD": "--allow-uncontained to deploy anyway",
-    "CANARY_NOT_DEPLOYED": "--allow-uncontained, without --soak, --check or --canary-only, to restart without a canary",
-    "RULE_CONFLICT": "--ignore-cluster-rule to use your own settings; or remove them, or publish them",
-    "RUN_UNFINISHED": "--cancel to end it",
-}
-"""The option that lifts each error."""
 
 
 class Log(Generic[Step]):

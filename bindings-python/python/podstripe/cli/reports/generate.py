@@ -6,31 +6,48 @@ from ... import Cluster, Diff, Generated
 from ..._answer import unbuilt
 from ..layout.grid import counted
 from ..layout.page import BLANK, Page, Tone
-from .diff import summary_line, write_changes
+from ..layout.remarks import write_warnings
+from ..layout.summary import Fact, write_summary
+from .diff import write_changes
 from .sections.broker_table import write_brokers
 from .sections.findings import write_findings
-from .sections.next_steps import next_step
+from .sections.next_steps import apply_step, check_as_apply, rejection
+from .sections.overview import facts
 
-OTHER_LINES = 20
+RESHUFFLE = "ignoring where replicas are now; rebalance copies less"
+OTHER_LINES = 18
 """The lines that a list of the changes must leave for its headings, the brokers and the next step."""
 
 
-def write_proposal(page: Page, cluster: Cluster, generated: Generated, changes: Diff, saved_as: str | None) -> None:
-    """Writes what changes, the findings, the brokers before and after, and how to get the plan."""
-    count = counted("partition", len(unbuilt(generated.proposed, "partitions")))
-    page.paragraph(f"plan for {count}, with seed {generated.seed}", Tone.TITLE)
-    page.paragraph(summary_line(changes.summary))
+def write_proposal(
+    page: Page, cluster: Cluster, generated: Generated, changes: Diff, saved_as: str | None, server: str | None
+) -> None:
+    """Writes what changes, its cost, the findings, the brokers before and after, and what to run next."""
+    count = len(unbuilt(generated.proposed, "partitions"))
+    page.paragraph(f"plan for {counted('partition', count)}, with seed {generated.seed}", Tone.TITLE)
+    moved = changes.summary.partitions_with_data_move
+    checked = check_as_apply(cluster, generated.proposed) if count else None
+    lines = facts(page, checked.overview.lines if checked else ())
+    if moved:
+        lines.insert(0, Fact("moves", f"{counted('partition', moved)}, {RESHUFFLE}", Tone.WARNING))
+        lines.append(Fact("throttle", "none, so clients may slow down; give apply one, such as --throttle 50MB"))
+    if lines:
+        page.lines([BLANK])
+        write_summary(page, lines, is_marked=True)
     if generated.causes:
         page.lines([BLANK])
         write_findings(page, generated)
+    write_warnings(page, generated)
+    if not count:
+        return
     partitions = unbuilt(changes, "partitions")
     if page.is_brief and len(partitions) > page.room - OTHER_LINES:
         page.paragraph(f"{counted('partition', len(partitions))} hidden{page.hint('them')}", Tone.QUIET)
     elif partitions:
         page.lines([BLANK])
         write_changes(page, partitions)
-    seed = f"--seed {generated.seed}"
-    save = f"saved as {saved_as}" if saved_as else f"to save the plan, add {seed} --reassignment-json > plan.json"
-    end = next_step(page, f"{save}; to include the current assignment for a rollback, add {seed} --text > generate.txt")
-    write_brokers(page, cluster, changes.brokers, lines_below=len(end))
+    end = rejection(page, checked, generated.causes)
+    end = end or apply_step(page, saved_as, server, seed=generated.seed, has_risks=moved > 0)
+    if checked:
+        write_brokers(page, cluster, checked.brokers, checked.disks, lines_below=len(end))
     page.lines(end)

@@ -51,7 +51,7 @@ def write_placement(
     if any(severity == "error" for severity, _, _ in graded_warnings(placement)):
         end = next_step(page, "resolve the errors and place again; apply would reject this placement")
     else:
-        end = apply_step(page, saved_as, server, seed=placement.seed)
+        end = apply_step(page, saved_as, server, seed=placement.seed, creates=True)
     if is_listed:
         _write_changes(page, topics, placement.existing or (), _window(page, len(end)))
     if not topics:
@@ -59,7 +59,7 @@ def write_placement(
     roster = Roster(page, placement.load, {exposure.pod for topic in topics for exposure in topic.exposure})
     for topic in detailed if page.room - len(end) >= TABLE_LINES + FEWEST_ROWS else ():
         window = _window(page, len(end))
-        legend = f"; {page.isolated} marks an isolated partition" if topic.exposure else ""
+        legend = f"; {page.isolated} means isolated" if topic.exposure else ""
         write_title(page, topic.name, f"each replica shows its {roster.parts}{legend}")
         PartitionTable(page, roster, topic).write(window)
     if (balance := placement.balance) is None:

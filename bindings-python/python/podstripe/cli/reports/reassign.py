@@ -13,8 +13,8 @@ from ..layout.summary import Fact, write_title
 from .impact import write_exposure
 from .sections.broker_table import write_brokers
 from .sections.findings import write_problems
-from .sections.next_steps import apply_step, kafka_recipe, next_step, write_recipe
-from .sections.overview import facts, write_overview
+from .sections.next_steps import apply_step, check_as_apply, kafka_recipe, next_step, rejection, write_recipe
+from .sections.overview import facts, needs_attention, write_overview
 
 KAFKA_FILES = "get the files with --reassignment-json > reassign.json, and with --rollback-json > rollback.json"
 
@@ -27,6 +27,7 @@ def write_plan_report(
     throttle: int | None,
     saved_as: str | None,
     server: str | None,
+    max_disk_percent: int | None,
 ) -> None:
     """Writes the report. An empty plan has no costs. `saved_as` is the file of --save."""
     overview = planned.overview
@@ -38,14 +39,12 @@ def write_plan_report(
         return
     more = facts(page, [it for it in costs.overview.lines if it.label not in {own.label for own in overview.lines}])
     if throttle is None and costs.moves.replica_adds:
-        more.append(Fact("throttle", "none; --throttle 50MB would limit the copy rate, and estimate the time"))
+        more.append(Fact("throttle", "none, so clients may slow down; --throttle 50MB allows each broker 50 MB/s"))
     write_overview(page, overview, planned.counts, more)
-    write_problems(page, planned, costs.not_checked)
-    if planned.counts["error"]:
-        saved = f"{saved_as} was saved, but " if saved_as else ""
-        end = next_step(page, f"resolve the errors and plan again; {saved}apply would reject this plan")
-    else:
-        end = apply_step(page, saved_as, server)
+    write_problems(page, planned, list(dict.fromkeys([*planned.not_checked, *costs.not_checked])))
+    for_apply = check_as_apply(cluster, planned, max_disk_percent)
+    has_risks = needs_attention(overview, planned.counts)
+    end = rejection(page, for_apply, planned.causes) or apply_step(page, saved_as, server, has_risks=has_risks)
     write_brokers(page, cluster, planned.brokers, planned.disks, lines_below=len(end))
     if not page.is_brief:
         _write_progress(page, planned.progress)

@@ -11,7 +11,7 @@ from ..layout.listing import ids, numbers
 from ..layout.page import BLANK, Page, Span, Tone
 from ..layout.summary import hanging_lines, write_title
 from .sections.findings import write_finding_rows, write_not_checked
-from .sections.next_steps import next_step
+from .sections.next_steps import IF_ACCEPTED, next_step
 from .sections.overview import write_overview
 
 TRADEOFFS = {
@@ -50,7 +50,8 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
         end = next_step(page, f"{written}. Run publish, then isolate --save plan.json, and then apply plan.json")
     elif choice and choice.tradeoff != "current":
         other = ", or --choice N for another" if len(found.choices) > 1 else ""
-        end = next_step(page, f"add --write to save this choice as pods.json and podstripe.toml{other}")
+        condition = IF_ACCEPTED if any(it.severity != "info" for it in findings) else ""
+        end = next_step(page, f"{condition}add --write to save this choice as pods.json and podstripe.toml{other}")
     if len(found.choices) > 1:
         _write_choices(page, found.choices, len(end))
     page.lines(end)

@@ -32,7 +32,7 @@ class BrokerRow(NamedTuple):
     bytes: Pair | None
     percent: Pair | None
     peak: float | None = None
-    """The highest disk use during a plan, in percent."""
+    """The highest disk use during a plan, in percent. Of several brokers, this is the highest too."""
 
     @property
     def figures(self) -> list[Pair | None]:
@@ -119,5 +119,5 @@ def _average(group: Sequence[BrokerRow]) -> BrokerRow:
         leaders=mean([row.leaders for row in group]),
         bytes=mean([row.bytes for row in group]),
         percent=mean([row.percent for row in group]),
-        peak=fmean(peaks) if len(peaks) == len(group) else None,
+        peak=max(peaks) if len(peaks) == len(group) else None,
     )

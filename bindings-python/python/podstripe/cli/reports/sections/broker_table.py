@@ -55,7 +55,7 @@ def write_brokers(
         _names(page, "rack", rows, lambda row: (row.pod, row.rack), ()),
         Column("broker", [Span(_label(row), Tone.LEADER) for row in rows], right=True),
         _figures(page, "disk", [row.percent for row in rows], lambda percent: f"{percent:.1f}%"),
-        _peaks(rows),
+        _peaks(rows, every),
         _figures(page, "data", [row.bytes for row in rows], lambda size: size_cell(page, round(size))),
         _figures(page, f"{prefix}replicas", [row.replicas for row in rows], lambda count: str(round(count))),
         _figures(page, f"{prefix}leaders", [row.leaders for row in rows], lambda count: str(round(count))),
@@ -115,13 +115,13 @@ def _label(row: BrokerRow) -> str:
     return ids(row.ids) if len(row.ids) <= 3 else f"avg of {len(row.ids)}"
 
 
-def _peaks(rows: Sequence[BrokerRow]) -> Column:
+def _peaks(rows: Sequence[BrokerRow], every: Sequence[BrokerRow]) -> Column:
     """Returns the highest disk use during a plan, if it exceeds that before and after on any broker."""
     is_higher = any(
-        it.peak and it.percent and it.peak >= max(it.percent.before, it.percent.after or 0) + 1 for it in rows
+        it.peak and it.percent and it.peak >= max(it.percent.before, it.percent.after or 0) + 1 for it in every
     )
     cells = [Span("" if not is_higher else "?" if row.peak is None else f"{row.peak:.1f}%") for row in rows]
-    return Column("peak", cells, right=True, optional=True)
+    return Column("peak" if len(rows) == len(every) else "max peak", cells, right=True, optional=True)
 
 
 def _names(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from ...io.settings import is_typed
 from ...layout.page import Page, Span, Tone
 from ...layout.summary import command_lines, hanging_lines
 from .next_steps import remedy_command
@@ -45,6 +46,7 @@ def write_causes(page: Page, findings: Rows[Finding], causes: Sequence[Cause]) -
             if len(group.examples) < MAX_EXAMPLES:
                 group.examples.append(finding)
     has_warnings = any(group.examples[0].severity != "info" for group in groups.values())
+    plans = 0
     for group in groups.values():
         severity = group.examples[0].severity
         mark = Span(f"{page.marks[TONES[severity]]} {severity}".ljust(INDENT), TONES[severity])
@@ -53,6 +55,9 @@ def write_causes(page: Page, findings: Rows[Finding], causes: Sequence[Cause]) -
         # An info can wait until the errors and warnings are resolved.
         if severity != "info" or not has_warnings:
             _write_details(page, details, group.cause)
+            plans += bool(group.cause and group.cause.remedy)
+    if plans > 1:
+        page.paragraph("take one plan at a time: apply it, and make the next one from the changed cluster")
 
 
 def advice_text(cause: Cause) -> str:
@@ -61,8 +66,10 @@ def advice_text(cause: Cause) -> str:
         return cause.advice or ""
     if cause.remedy.call == "elect":
         return f"{cause.advice}, by passing the file from this command to kafka-leader-election.sh:"
-    plan = "Make this plan, apply it, and audit again" if cause.remedy_proven is False else "Make this plan"
-    return f"{cause.advice}. {plan}:"
+    if cause.remedy_proven is False:
+        again = "a new snapshot" if is_typed("--snapshot") else "the changed cluster"
+        return f"{cause.advice}. Make this plan, apply it, and audit {again}:"
+    return f"{cause.advice}, using this plan:"
 
 
 def _describe(page: Page, group: Group, most: int) -> tuple[str, list[str]]:

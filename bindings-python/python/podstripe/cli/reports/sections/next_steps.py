@@ -5,7 +5,8 @@ from __future__ import annotations
 import shlex
 from typing import TYPE_CHECKING
 
-from ...io.settings import RULE_OPTIONS, RULE_SWITCHES, is_typed, typed_arguments
+from .... import LimitExceededError
+from ...io.settings import RULE_OPTIONS, RULE_SWITCHES, is_typed, setting, typed_arguments
 from ...layout.listing import ids
 from ...layout.page import BLANK, Line, Page, Span, Tone, printable
 from ...layout.summary import command_lines, hanging_lines, write_title
@@ -13,13 +14,27 @@ from ...layout.summary import command_lines, hanging_lines, write_title
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from .... import Note, Remedy
+    from .... import Cause, Cluster, Note, Plan, Reassigned, Remedy, Validation
 
 SOURCES = (
     *("--bootstrap-server", "--command-config", "--snapshot", "--brokers", "--current"),
     *("--retiring", "--demoted", "--kafka-version"),
 )
 FILTERS = ("--topic", "--topic-regex", "--exclude-topic")
+IF_ACCEPTED = "if you accept the risks above, "
+CONSENT = {
+    "REPLICATION_FACTOR_CHANGE": "--allow-replication-factor-change if the change is intended",
+    "ISOLATION_BROKEN": "--allow-isolation-violations if that is intended",
+    "MOVE_BLOCKS_WRITES": "--allow-blocked-writes if these writes may fail during the copy",
+    "DISK_FULL": "--max-disk-percent to raise the limit",
+    "RESTART_NEEDS_DOWNTIME": "--allow-downtime to restart them anyway",
+    "NO_ISOLATED_PARTITION": "--allow-uncontained to deploy anyway",
+    "QUORUM_IN_POD": "--allow-uncontained to deploy anyway",
+    "CANARY_NOT_DEPLOYED": "--allow-uncontained, without --soak, --check or --canary-only, to restart without a canary",
+    "RULE_CONFLICT": "--ignore-cluster-rule to use your own settings; or remove them, or publish them",
+    "RUN_UNFINISHED": "--cancel to end it",
+}
+"""The option that lifts each error."""
 
 
 def next_step(page: Page, sentence: str, command: Sequence[str] = ()) -> list[Line]:
@@ -27,19 +42,60 @@ def next_step(page: Page, sentence: str, command: Sequence[str] = ()) -> list[Li
     return [BLANK, *hanging_lines(page, Span("next: "), sentence), *command_lines(page, command, indent=2)]
 
 
-def apply_step(page: Page, saved_as: str | None, server: str | None, *, seed: int | None = None) -> list[Line]:
-    """Returns how to execute a plan, or with a `seed` a placement. `saved_as` is its file, if it has one."""
-    options = [*connection(server), *typed_arguments(["--throttle", *RULE_OPTIONS], RULE_SWITCHES)]
-    sentence = "execute the plan with" if seed is None else "create it with"
+def apply_step(
+    page: Page,
+    saved_as: str | None,
+    server: str | None,
+    *,
+    seed: int | None = None,
+    creates: bool = False,
+    has_risks: bool = False,
+) -> list[Line]:
+    """Returns how to execute a plan. `saved_as` is its file, if it has one, and `seed` repeats a random plan."""
+    # For `place`, a disk limit is only a preference.
+    limits = [] if creates else ["--throttle", "--max-disk-percent"]
+    repeated = ["--command-config", "--retiring", "--demoted", *limits, *RULE_OPTIONS]
+    options = ["--bootstrap-server", server or "HOST:PORT", *typed_arguments(repeated, RULE_SWITCHES)]
+    sentence = "create it with" if creates else "execute the plan with"
     if saved_as is None:
         same = "" if seed is None or is_typed("--seed") or is_typed("--best-of") else f"--seed {seed} "
         sentence = f"run this again with {same}--save plan.json, and then {sentence}"
-    return next_step(page, sentence, ["podstripe", "apply", _argument(saved_as or "plan.json"), *options])
+    return next_step(
+        page, IF_ACCEPTED * has_risks + sentence, ["podstripe", "apply", _argument(saved_as or "plan.json"), *options]
+    )
+
+
+def check_as_apply(cluster: Cluster, plan: Reassigned | Plan, max_disk_percent: int | None = None) -> Validation | None:
+    """Checks the file of --save as `apply` does. Returns `None` if it would be too large to write or read."""
+    try:
+        return cluster.validate(cluster.save_plan(plan), for_apply=True, max_disk_percent=max_disk_percent)
+    except LimitExceededError:
+        return None
+
+
+def rejection(page: Page, for_apply: Validation | None, shown: Sequence[Cause]) -> list[Line]:
+    """Returns why `apply` would reject a plan, or no line if it would not. The report has the `shown` causes."""
+    if for_apply is None:
+        return next_step(page, "this plan is too large for apply, so plan fewer topics at a time")
+    errors = [it for it in for_apply.causes if it.severity == "error"]
+    if not errors:
+        return []
+    codes: dict[str, str] = {it.code: it.code for it in shown}
+    if "DISK_NEARLY_FULL" in codes:
+        codes.setdefault("DISK_FULL", "DISK_NEARLY_FULL")
+    reasons = ", ".join(codes.get(it.code, f"{it.code} ({it.message})") for it in errors)
+    sentence = f"apply would reject this plan, so resolve {reasons} and plan again"
+    if all(it.code in CONSENT for it in errors):
+        sentence += f". Or give apply {', and '.join(CONSENT[it.code] for it in errors)}"
+    return next_step(page, sentence)
 
 
 def connection(server: str | None) -> list[str]:
-    """Returns the options that connect to the cluster, with a placeholder if its address is unknown."""
-    return ["--bootstrap-server", server or "HOST:PORT", *typed_arguments(["--command-config"], ())]
+    """Returns the options that connect Kafka's tools, which do not read the settings."""
+    config = typed_arguments(["--command-config"], ())
+    if not config and (file := setting("command-config")):
+        config = ["--command-config", file]
+    return ["--bootstrap-server", server or "HOST:PORT", *config]
 
 
 def remedy_command(remedy: Remedy) -> list[str]:

@@ -17,12 +17,16 @@ TONES = {"error": Tone.BAD, "warning": Tone.WARNING, "info": Tone.WARNING}
 
 def write_overview(page: Page, overview: Overview, counts: Mapping[str, int], more: Sequence[Fact] = ()) -> None:
     """Writes the headline, the figures, and `more` below them. `counts` are those of the result's findings."""
-    needs_attention = counts["warning"] or any(line.severity for line in overview.lines)
-    tone = Tone.BAD if counts["error"] else Tone.WARNING if needs_attention else Tone.TITLE
+    tone = Tone.BAD if counts["error"] else Tone.WARNING if needs_attention(overview, counts) else Tone.TITLE
     page.paragraph(overview.headline, tone)
     if lines := [*facts(page, overview.lines), *more]:
         page.lines([BLANK])
         write_summary(page, lines, is_marked=True)
+
+
+def needs_attention(overview: Overview, counts: Mapping[str, int]) -> bool:
+    """Returns whether a report has an error, a warning or a marked figure."""
+    return bool(counts["error"] or counts["warning"]) or any(line.severity for line in overview.lines)
 
 
 def facts(page: Page, lines: Sequence[OverviewLine]) -> list[Fact]:
