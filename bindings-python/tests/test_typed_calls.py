@@ -9,7 +9,7 @@ import io
 from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any, get_args
+from typing import TYPE_CHECKING, Any, get_args
 
 import numpy
 import pytest
@@ -187,3 +187,21 @@ def test_what_checkers_refuse_is_refused(call: Callable[[], Any]) -> None:
 def test_objects_without_types_are_taken_too() -> None:
     nodes: Any = SimpleNamespace(nodes=[SimpleNamespace(id=1), SimpleNamespace(id=2)])
     assert podstripe.audit(nodes, PLAN).load
+
+
+if TYPE_CHECKING:
+    from confluent_kafka import Consumer
+    from confluent_kafka.admin import AdminClient
+    from kafka.admin import KafkaAdminClient
+
+    from podstripe import kafka
+
+    def checkers_accept_real_clients(admin: KafkaAdminClient, confluent: AdminClient, consumer: Consumer) -> None:
+        kafka.read(admin)
+        kafka.load(confluent, consumer=consumer)
+        kafka.apply(admin, PLAN, "journal")
+        kafka.apply(confluent, PLAN, "journal")  # type: ignore[arg-type]
+        kafka.publish(admin)
+        kafka.probe(admin, probe_client=admin)
+        kafka.deploy(lambda: admin, None, "journal", probe_client=admin)
+        kafka.enforce(admin, "journal")

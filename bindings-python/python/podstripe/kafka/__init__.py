@@ -21,9 +21,10 @@ import time
 from collections.abc import Callable, Collection
 from importlib import import_module
 from importlib.util import find_spec
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, cast
 
 from .. import _native, _reads
+from ._admin import Admin, AdminLike, ConfluentAdmin, ConfluentConsumer
 from ._execute.error import ExecutionError, LeaseError
 from ._internals import require
 from ._reader import Reader
@@ -105,12 +106,12 @@ class Snapshot(str):
 
 
 def read(
-    admin: Any,
+    admin: AdminLike | ConfluentAdmin,
     parts: Collection[Part] = PARTS,
     *,
     progress: Callable[[str], None] | None = None,
     retry_for: float = 0,
-    consumer: Any = None,
+    consumer: ConfluentConsumer | None = None,
     published: bool = True,
     all_configs: bool = False,
 ) -> Snapshot:
@@ -149,11 +150,11 @@ def read(
 
 
 def load(
-    admin: Any,
+    admin: AdminLike | ConfluentAdmin,
     parts: Collection[Part] = PARTS,
     *,
     retry_for: float = 0,
-    consumer: Any = None,
+    consumer: ConfluentConsumer | None = None,
     all_configs: bool = False,
     **options: Any,
 ) -> Cluster:
@@ -163,17 +164,17 @@ def load(
     return load_snapshot(read(admin, parts, retry_for=retry_for, consumer=consumer, all_configs=all_configs), **options)
 
 
-def _reader_of(admin: Any, consumer: Any = None) -> Reader:
+def _reader_of(admin: AdminLike | ConfluentAdmin, consumer: ConfluentConsumer | None = None) -> Reader:
     """The reader for an admin client."""
     if hasattr(admin, "list_partition_reassignments") and hasattr(admin, "describe_topic_partitions"):
         require()
         from ._kafka_python import KafkaPython
 
-        return KafkaPython(admin)
+        return KafkaPython(cast(Admin, admin))
     if hasattr(admin, "describe_consumer_groups") and hasattr(admin, "describe_user_scram_credentials"):
         from ._confluent_kafka import ConfluentKafka
 
-        return ConfluentKafka(admin, consumer)
+        return ConfluentKafka(cast(ConfluentAdmin, admin), consumer)
     raise TypeError(
         "expected a KafkaAdminClient of kafka-python 3 or an AdminClient of confluent-kafka, "
         f"got {type(admin).__module__}.{type(admin).__qualname__}"

@@ -5,12 +5,13 @@ from __future__ import annotations
 import time
 from collections.abc import Iterable, Mapping
 from concurrent.futures import Future
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
-from confluent_kafka import OFFSET_BEGINNING, KafkaError, KafkaException, TopicCollection, TopicPartition
-from confluent_kafka.admin import ConfigResource  # type: ignore[attr-defined]
+from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, KafkaException, TopicCollection, TopicPartition
+from confluent_kafka.admin import AdminClient, ConfigResource  # type: ignore[attr-defined]
 
 from .._reads import PROBES
+from ._admin import ConfluentAdmin, ConfluentConsumer
 from ._reader import RESTRICTED, Reader
 from ._rule_log import DENIED, HIDDEN, TOPIC as RULE_TOPIC, RuleLog, Unreadable, problem
 
@@ -42,9 +43,10 @@ class ConfluentKafka(Reader):
 
     refusals = (Refused,)
 
-    def __init__(self, admin: Any, consumer: Any = None) -> None:
+    def __init__(self, admin: ConfluentAdmin, consumer: ConfluentConsumer | None = None) -> None:
         super().__init__()
-        self.admin, self._consumer = admin, consumer
+        self.admin = cast(AdminClient, admin)
+        self._consumer = cast("Consumer | None", consumer)
 
     def is_transient(self, error: Exception) -> bool:
         return _code(error) in TRANSIENT
@@ -88,9 +90,11 @@ class ConfluentKafka(Reader):
                 exists = RULE_TOPIC in described and not _is_deleted(described[RULE_TOPIC])
                 if exists and _code(described[RULE_TOPIC].exception()) in REFUSED:
                     return problem(HIDDEN)
-            if exists and self._consumer is None:
+            if not exists:
+                return {}
+            if self._consumer is None:
                 return problem("an AdminClient of confluent-kafka reads no records; pass a Consumer as consumer")
-            return {"ruleLog": _rule_log(self._consumer).as_request()} if exists else {}
+            return {"ruleLog": _rule_log(self._consumer).as_request()}
         except Unreadable as error:
             return problem(str(error))
         except KafkaException as error:
@@ -129,7 +133,7 @@ class ConfluentKafka(Reader):
         return [answer for answer in answers if answer is not None]
 
 
-def _rule_log(consumer: Any) -> RuleLog:
+def _rule_log(consumer: Consumer) -> RuleLog:
     """Reads the topic from its start. Assigning the partition joins no group."""
     log, deadline = RuleLog(), time.monotonic() + SECONDS
     first, end = consumer.get_watermark_offsets(TopicPartition(RULE_TOPIC, 0), timeout=SECONDS)
@@ -141,7 +145,8 @@ def _rule_log(consumer: Any) -> RuleLog:
             if (message := consumer.poll(0.1)) is None:
                 continue
             if (error := message.error()) is None:
-                log.add(message.offset(), message.key(), message.value())
+                # Only an error has no offset.
+                log.add(cast(int, message.offset()), message.key(), message.value())
             elif error.code() == KafkaError._PARTITION_EOF:
                 break
             elif error.code() != KafkaError.GROUP_AUTHORIZATION_FAILED:

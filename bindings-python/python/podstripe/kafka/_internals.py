@@ -14,6 +14,8 @@ from importlib import import_module
 from operator import attrgetter
 from typing import Any, NamedTuple
 
+from ._admin import Admin
+
 TESTED = "kafka-python>=3.0.12,<=3.0.13"
 
 _OF_ADMIN_CLASS = ("_refresh_controller_id", "_send_request_to_controller")
@@ -69,23 +71,28 @@ def require() -> None:
         _check(connection(client._net), "KafkaConnection", _OF_CONNECTION)
 
 
+def _private(admin: Admin) -> Any:
+    """Gives access to the private attributes, which `Admin` leaves out so that no other module can use them."""
+    return admin
+
+
 def _is_throttled(connection: Any) -> bool:
     return "throttle" in connection.paused and not connection.closed
 
 
-def throttled_seconds(admin: Any) -> float:
+def throttled_seconds(admin: Admin) -> float:
     """Returns how much longer a quota forbids the use of one of the client's connections."""
-    ends = [it._throttle_time for it in list(admin._manager._conns.values()) if _is_throttled(it)]
+    ends = [it._throttle_time for it in list(_private(admin)._manager._conns.values()) if _is_throttled(it)]
     return float(max(0, max(ends, default=0) - time.monotonic()))
 
 
-def prepare(admin: Any) -> None:
+def prepare(admin: Admin) -> None:
     """Checks an admin client, and makes it wait while a quota throttles it. It would report an unreachable broker."""
     require()
     if not isinstance(admin, _find("kafka.admin", "KafkaAdminClient")):
         return
     _check(admin, "KafkaAdminClient", _OF_ADMIN)
-    manager = admin._manager
+    manager = _private(admin)._manager
     if "_waits_for_quotas" in vars(manager):
         return
     send_now, least_loaded = manager.send, manager.least_loaded_node
@@ -109,64 +116,65 @@ def prepare(admin: Any) -> None:
     manager.send, manager.least_loaded_node, manager._waits_for_quotas = send_in_turn, any_broker, True
 
 
-def addresses_of(admin: Any) -> dict[int, Address]:
+def addresses_of(admin: Admin) -> dict[int, Address]:
     """Returns the live brokers as the client last saw them."""
-    return {it.node_id: Address(it.node_id, it.host, it.port) for it in admin._manager.cluster.brokers()}
+    return {it.node_id: Address(it.node_id, it.host, it.port) for it in _private(admin)._manager.cluster.brokers()}
 
 
-def address_of(admin: Any, broker: int) -> Address | None:
+def address_of(admin: Admin, broker: int) -> Address | None:
     """Returns where the client would connect to a broker."""
-    known = admin._manager.cluster.broker_metadata(broker)
+    known = _private(admin)._manager.cluster.broker_metadata(broker)
     return None if known is None else Address(broker, known.host, known.port)
 
 
-def release_of(admin: Any) -> tuple[int, ...]:
+def release_of(admin: Admin) -> tuple[int, ...]:
     """Returns the release, as the client infers it from the supported API versions."""
-    return tuple(admin._manager.broker_version)
+    return tuple(_private(admin)._manager.broker_version)
 
 
-def is_backing_off(admin: Any, broker: int) -> bool:
+def is_backing_off(admin: Admin, broker: int) -> bool:
     """Returns whether the client waits before it connects to a broker again."""
-    return bool(admin._manager.connection_delay(broker))
+    return bool(_private(admin)._manager.connection_delay(broker))
 
 
-def refresh_brokers(admin: Any) -> None:
+def refresh_brokers(admin: Admin) -> None:
     """Updates the client's addresses. It forgets a broker that has stopped, and would not find it again for minutes."""
-    admin._manager.run(admin._manager.cluster.refresh_metadata)
+    manager = _private(admin)._manager
+    manager.run(manager.cluster.refresh_metadata)
 
 
-def forget_failed_logins(admin: Any) -> None:
+def forget_failed_logins(admin: Admin) -> None:
     """The client would repeat a broker's rejected login forever, without connecting again."""
-    admin._manager._auth_failures.clear()
+    _private(admin)._manager._auth_failures.clear()
 
 
-def forget_controller(admin: Any) -> None:
+def forget_controller(admin: Admin) -> None:
     """The client would keep asking a controller that has stopped."""
-    admin._controller_id = None
+    _private(admin)._controller_id = None
 
 
-def send(admin: Any, request: Any, broker: int | None = None) -> Any:
+def send(admin: Admin, request: Any, broker: int | None = None) -> Any:
     """Sends a request to one broker, or to any."""
 
     async def ask() -> Any:
-        return await admin._manager.send(request, node_id=broker)
+        return await _private(admin)._manager.send(request, node_id=broker)
 
-    return admin._manager.run(ask)
+    return _private(admin)._manager.run(ask)
 
 
-def send_to_controller(admin: Any, request: Any, errors_in: Callable[[Any], list[Any]]) -> Any:
+def send_to_controller(admin: Admin, request: Any, errors_in: Callable[[Any], list[Any]]) -> Any:
     """Sends a request to the controller, and raises the errors that `errors_in` finds in the response."""
-    return admin._manager.run(admin._send_request_to_controller, request, errors_in)
+    return _private(admin)._manager.run(_private(admin)._send_request_to_controller, request, errors_in)
 
 
-def send_to_each(admin: Any, requests: Mapping[int, Any], failures: tuple[type[Exception], ...]) -> dict[int, Any]:
+def send_to_each(admin: Admin, requests: Mapping[int, Any], failures: tuple[type[Exception], ...]) -> dict[int, Any]:
     """Sends all requests at once. Returns each broker's response, or one of the `failures`."""
 
     async def ask() -> dict[int, Any]:
         pending, answers = {}, {}
         for broker, request in requests.items():
             try:
-                pending[broker] = admin._manager.send(request, node_id=broker)
+                pending[broker] = _private(admin)._manager.send(request, node_id=broker)
             except failures as error:
                 answers[broker] = error
         for broker, answer in pending.items():
@@ -176,15 +184,15 @@ def send_to_each(admin: Any, requests: Mapping[int, Any], failures: tuple[type[E
                 answers[broker] = error
         return answers
 
-    answers: dict[int, Any] = admin._manager.run(ask)
+    answers: dict[int, Any] = _private(admin)._manager.run(ask)
     return answers
 
 
 @contextmanager
-def routed(admin: Any, choose: Callable[[Any], Any], forwards: Callable[[], bool]) -> Iterator[None]:
+def routed(admin: Admin, choose: Callable[[Any], Any], forwards: Callable[[], bool]) -> Iterator[None]:
     """Lets `choose` replace the broker that the client picks. While `forwards`, that one stands for the controller."""
-    manager = admin._manager
-    any_broker, find_controller = manager.least_loaded_node, admin._refresh_controller_id
+    manager = _private(admin)._manager
+    any_broker, find_controller = manager.least_loaded_node, _private(admin)._refresh_controller_id
 
     def chosen_broker() -> Any:
         return choose(any_broker())
@@ -192,11 +200,11 @@ def routed(admin: Any, choose: Callable[[Any], Any], forwards: Callable[[], bool
     async def controller(*arguments: Any) -> Any:
         return chosen_broker() if forwards() else await find_controller(*arguments)
 
-    manager.least_loaded_node, admin._refresh_controller_id = chosen_broker, controller
+    manager.least_loaded_node, _private(admin)._refresh_controller_id = chosen_broker, controller
     try:
         yield
     finally:
-        manager.least_loaded_node, admin._refresh_controller_id = any_broker, find_controller
+        manager.least_loaded_node, _private(admin)._refresh_controller_id = any_broker, find_controller
 
 
 def connected_client(first_request: Any, **config: Any) -> Any:

@@ -22,6 +22,7 @@ from kafka.errors import (
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 
 from .._reads import BROKER_CONFIGS, PROBE_TOPIC, PROBES
+from ._admin import Admin, Reassignments, TopicMetadata
 from ._internals import address_of, forget_controller, prepare, refresh_brokers, release_of
 from ._reader import RESTRICTED, Reader
 from ._requests import (
@@ -46,7 +47,7 @@ class KafkaPython(Reader):
 
     refusals = (AuthorizationError, UnsupportedVersionError)
 
-    def __init__(self, admin: Any) -> None:
+    def __init__(self, admin: Admin) -> None:
         super().__init__()
         prepare(admin)
         self.admin = admin
@@ -161,8 +162,8 @@ class KafkaPython(Reader):
         wanted = [
             ConfigResource("TOPIC", topic["name"], self.configs and dict.fromkeys(self.configs)) for topic in topics
         ]
-        configs = self.ask("configs", self.admin.describe_configs, wanted, config_filter="all")
-        configs = None if configs is None else configs.get("topic", {})
+        described = self.ask("configs", self.admin.describe_configs, wanted, config_filter="all")
+        configs = None if described is None else described.get("topic", {})
         names = {topic["name"] for topic in topics}
         unconfigured = [name for name in sorted(names) if configs is not None and not configs.get(name)]
         deleted = self._failing(unconfigured, UnknownTopicOrPartitionError)
@@ -174,10 +175,10 @@ class KafkaPython(Reader):
             "reassignments": [{"topic": at.topic, "partition": at.partition, **moves} for at, moves in moving.items()],
         }
 
-    def _describe_topics(self) -> list[dict[str, Any]]:
+    def _describe_topics(self) -> list[TopicMetadata]:
         return list(self.admin.describe_topics())
 
-    def _reassignments(self) -> Any:
+    def _reassignments(self) -> Reassignments:
         forget_controller(self.admin)
         try:
             return self.admin.list_partition_reassignments()
@@ -203,7 +204,7 @@ class KafkaPython(Reader):
         described = self.admin.describe_topics(names) if names else ()
         return {topic["name"] for topic in described if topic["error_code"] == error.errno}
 
-    def _add_eligible(self, topics: list[dict[str, Any]]) -> None:
+    def _add_eligible(self, topics: list[TopicMetadata]) -> None:
         """Add the replicas that may lead though out of sync (KIP-966). Only partitions that lack some have any."""
         lacking = {
             (topic["name"], partition["partition_index"]): partition
@@ -220,10 +221,9 @@ class KafkaPython(Reader):
                 return
             for topic in page["topics"]:
                 for partition in topic["partitions"]:
-                    if (topic["name"], partition["partition_index"]) in lacking:
-                        lacking[topic["name"], partition["partition_index"]] |= {
-                            name: partition[name] for name in ("eligible_leader_replicas", "last_known_elr")
-                        }
+                    if row := lacking.get((topic["name"], partition["partition_index"])):
+                        row["eligible_leader_replicas"] = partition["eligible_leader_replicas"]
+                        row["last_known_elr"] = partition["last_known_elr"]
             cursor = page["next_cursor"]
             if cursor is None:
                 return
@@ -295,8 +295,8 @@ class KafkaPython(Reader):
             if group["error"] is not None:
                 self.lacks("groups", f"{id}: {group['error']}")
                 continue
-            members = [member["member_metadata"] for member in group["members"]]
-            if not all(isinstance(member, dict) for member in members):
+            members = [it["member_metadata"] for it in group["members"] if isinstance(it["member_metadata"], dict)]
+            if len(members) < len(group["members"]):
                 # Kafka leaves the subscriptions out while the group rebalances.
                 self.shows_no_topics(id, group["group_state"])
                 continue

@@ -6,11 +6,12 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Mapping
 from concurrent.futures import Future
 from threading import Thread
-from typing import Any, TypeVar
+from typing import Any, ParamSpec, TypeVar
 
 from .._reads import TOPIC_CONFIGS
 
 Answer = TypeVar("Answer")
+Params = ParamSpec("Params")
 
 RESTRICTED = "not authorized to describe all topics"
 
@@ -42,7 +43,9 @@ class Reader(ABC):
         self.configs: Collection[str] | None = TOPIC_CONFIGS
         """The topic configs to read, or `None` for all."""
 
-    def ask(self, what: str | None, call: Callable[..., Answer], *arguments: Any, **options: Any) -> Answer | None:
+    def ask(
+        self, what: str | None, call: Callable[Params, Answer], *arguments: Params.args, **options: Params.kwargs
+    ) -> Answer | None:
         """The answer, or `None` with a note that `what` is unknown."""
         try:
             return call(*arguments, **options)

@@ -20,6 +20,7 @@ from kafka.protocol.admin import (
 from kafka.protocol.api_message import ApiMessage
 from kafka.protocol.metadata import MetadataRequest
 
+from ._admin import Admin
 from ._internals import addresses_of, send, send_to_each
 
 
@@ -58,7 +59,7 @@ def words_of(error: Exception) -> str:
     return CLASSES.sub("", str(error), count=1) or type(error).__name__
 
 
-def metadata_brokers(admin: Any) -> dict[str, Any]:
+def metadata_brokers(admin: Admin) -> dict[str, Any]:
     """Returns the cluster id and the live brokers from a Metadata request, in the form of `describe_cluster`."""
     response = send(admin, MetadataRequest(topics=[], allow_auto_topic_creation=False))
     brokers = [{"broker_id": it.node_id, "host": it.host, "port": it.port, "rack": it.rack} for it in response.brokers]
@@ -66,7 +67,7 @@ def metadata_brokers(admin: Any) -> dict[str, Any]:
     return {"cluster_id": response.cluster_id, "brokers": brokers, "pod_tags": tags}
 
 
-def describe_cluster(admin: Any) -> dict[str, Any]:
+def describe_cluster(admin: Admin) -> dict[str, Any]:
     """Returns the cluster id, the brokers and their `Pod` fields, which the client's own call drops."""
     request = DescribeClusterRequest(include_cluster_authorized_operations=False, include_fenced_brokers=True)
     response = send(admin, request)
@@ -85,7 +86,7 @@ def _pod_tag(broker: Any) -> list[int] | None:
     return None if data is None else list(data)
 
 
-def replicas_on(admin: Any, broker: int, topics: Iterable[str]) -> dict[tuple[str, int], list[int]]:
+def replicas_on(admin: Admin, broker: int, topics: Iterable[str]) -> dict[tuple[str, int], list[int]]:
     """Returns the replicas of each partition of these topics, as one broker knows them."""
     wanted = [MetadataRequest.MetadataRequestTopic(name=name) for name in topics]
     response = send(admin, MetadataRequest(topics=wanted, allow_auto_topic_creation=False), broker)
@@ -96,7 +97,7 @@ def replicas_on(admin: Any, broker: int, topics: Iterable[str]) -> dict[tuple[st
     }
 
 
-def partition_counts(admin: Any, topic: str) -> list[int]:
+def partition_counts(admin: Admin, topic: str) -> list[int]:
     """Returns how many partitions of a topic each broker that responds knows."""
     wanted = [MetadataRequest.MetadataRequestTopic(name=topic)]
     requests = {id: MetadataRequest(topics=wanted, allow_auto_topic_creation=False) for id in addresses_of(admin)}
@@ -104,7 +105,7 @@ def partition_counts(admin: Any, topic: str) -> list[int]:
     return [sum(len(it.partitions) for it in each.topics) for each in responses if not isinstance(each, Exception)]
 
 
-def describe_quorum(admin: Any) -> dict[str, Any]:
+def describe_quorum(admin: Admin) -> dict[str, Any]:
     """Returns the leader and the voters. The client's own call fails on the responses of Kafka before 3.9."""
     topic = DescribeQuorumRequest.TopicData
     wanted = topic(topic_name="__cluster_metadata", partitions=[topic.PartitionData(partition_index=0)])
@@ -119,7 +120,7 @@ def describe_quorum(admin: Any) -> dict[str, Any]:
     return {"leaderId": partition.leader_id, "currentVoters": voters}
 
 
-def ask_brokers(admin: Any, requests: Mapping[int, Any]) -> dict[int, Any]:
+def ask_brokers(admin: Admin, requests: Mapping[int, Any]) -> dict[int, Any]:
     """The answer of each broker to its request, or the error that there is instead.
 
     Each broker needs a request object of its own: the client fixes an object's version when it first sends it.

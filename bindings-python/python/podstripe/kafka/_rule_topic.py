@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from kafka import errors
@@ -13,6 +13,7 @@ from kafka.protocol.producer import ProduceRequest
 from kafka.record.default_records import DefaultRecordBatchBuilder
 from kafka.record.memory_records import MemoryRecords
 
+from ._admin import Admin, TopicMetadata
 from ._internals import refresh_brokers, send
 from ._reader import within
 from ._requests import LAST_VERSION_BY_NAME, NO_PARTITION, ask_brokers, check, words_of
@@ -45,11 +46,13 @@ def is_denied(log_dirs: Any) -> bool:
 class RuleTopic:
     """The rule topic of one cluster. A later read fetches only the new records."""
 
-    def __init__(self, admin: Any) -> None:
+    def __init__(self, admin: Admin) -> None:
         self._admin, self._log = admin, RuleLog()
-        self._leader, self._topic_id, self._read_at = -1, None, 0.0
+        self._leader = -1
+        self._topic_id: object = None
+        self._read_at = 0.0
 
-    def find(self, brokers: Iterable[int]) -> Mapping[str, Any] | None:
+    def find(self, brokers: Iterable[int]) -> TopicMetadata | None:
         """Returns the topic's metadata, or `None` if it does not exist.
 
         Kafka hides even that from a user who may not describe the name, so then these brokers' logs are checked.
@@ -75,7 +78,7 @@ class RuleTopic:
                 ) from None
             return None
 
-    def read(self, described: Mapping[str, Any] | None = None) -> dict[str, Any]:
+    def read(self, described: TopicMetadata | None = None) -> dict[str, Any]:
         """Returns the topic as the core's `log`. `described` is its metadata, if that has just been read."""
         try:
             self._locate(described or self._describe())
@@ -101,15 +104,15 @@ class RuleTopic:
             except errors.UnknownTopicOrPartitionError:
                 continue
 
-    def _describe(self) -> Mapping[str, Any]:
+    def _describe(self) -> TopicMetadata:
         topics = within(REQUEST_SECONDS, lambda: self._admin.describe_topics([TOPIC]))
-        described: Mapping[str, Any] | None = next((topic for topic in topics if topic["name"] == TOPIC), None)
+        described = next((topic for topic in topics if topic["name"] == TOPIC), None)
         if described is None:
             raise errors.UnknownTopicOrPartitionError(TOPIC)
         check(described["error_code"])
         return described
 
-    def _locate(self, described: Mapping[str, Any]) -> None:
+    def _locate(self, described: TopicMetadata) -> None:
         leaders = (row["leader_id"] for row in described["partitions"] if row["partition_index"] == 0)
         self._leader = next(leaders, -1)
         if self._leader < 0:

@@ -11,6 +11,7 @@ from kafka.errors import ThrottlingQuotaExceededError
 from kafka.protocol.admin import DescribeConfigsRequest
 
 from .._reads import PROBE_TOPIC
+from ._admin import NewTopic
 from ._internals import throttled_seconds
 from ._kafka_python import KafkaPython
 
@@ -55,7 +56,7 @@ class DefaultsReader(KafkaPython):
 
     def _validated(self) -> TopicDefaults | None:
         """Asks the controller what it would create. That creates nothing, but needs the Create permission."""
-        topic = {f"{PROBE_TOPIC}-{secrets.token_hex(4)}": {"num_partitions": -1, "replication_factor": -1}}
+        topic = {f"{PROBE_TOPIC}-{secrets.token_hex(4)}": NewTopic(num_partitions=-1, replication_factor=-1)}
         while True:
             (result,) = self.admin.create_topics(topic, validate_only=True, raise_errors=False)["topics"]
             if result["error_code"] != ThrottlingQuotaExceededError.errno:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated
 
+from ...kafka._admin import Admin, Connect
 from ..errors import FOUND, CommandError, naming
 from ..framework.completion import topic_names
 from ..framework.groups import Without
@@ -132,13 +133,13 @@ def enforce(
 
 
 @contextmanager
-def _connecting(session: Session) -> Iterator[Callable[[], Any]]:
+def _connecting(session: Session) -> Iterator[Connect]:
     """Connects, and yields a function that returns that client at its first call and a new one at each later call."""
     connection = partial(connected, session.server, session.command_config, session.timeout)
     with connection() as first, ExitStack() as later:
         unused = [first.admin]
 
-        def connect() -> Any:
+        def connect() -> Admin:
             later.close()
             return unused.pop() if unused else later.enter_context(connection()).admin
 

@@ -6,9 +6,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated
 
 from ... import PlacementError
+from ...kafka._admin import Admin
 from ..errors import CommandError
 from ..io.live import connected
 from .groups import flags_of, options_of
@@ -103,7 +104,7 @@ class ProbeOptions:
         return self.server is not None or self.config is not None
 
     @contextmanager
-    def client(self, admin: Any, server: str, config: Path | None, timeout: int | None) -> Iterator[Any]:
+    def client(self, admin: Admin, server: str, config: Path | None, timeout: int | None) -> Iterator[Admin | None]:
         """Yields the probe's own client, or `None` if it uses the settings of `admin`, which are given too."""
         if not self.has_connection:
             yield None

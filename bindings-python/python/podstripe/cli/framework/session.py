@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
+from ...kafka._admin import Admin, Connect
 from ..errors import INTERRUPTED, CommandError, Unreachable
 from ..io.files import check_standard_input
 from ..io.live import DEFAULT_SECONDS, connected
@@ -84,11 +85,11 @@ class Session:
         """Yields the arguments of a driver that reads nothing first, and that may begin without a connection."""
         with ExitStack() as stack, executing():
 
-            def connect() -> Any:
+            def connect() -> Admin:
                 return stack.enter_context(connected(self.server, self.command_config, self.timeout)).admin
 
             try:
-                admin = connect()
+                admin: Admin | Connect = connect()
             except Unreachable as error:
                 say(str(error))
                 if not (self.dry_run or self.ask("Undo without seeing the cluster?")):

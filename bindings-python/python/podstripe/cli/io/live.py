@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ...kafka import read
+from ...kafka._admin import Admin
 from ...kafka._internals import TESTED, prepare, require
 from ...kafka._reader import within
 from ..errors import CommandError, Unreachable
@@ -49,7 +50,7 @@ class Live:
     """An open connection. `deadline` limits connecting and the first read together."""
 
     server: str
-    admin: Any
+    admin: Admin
     seconds: int
     deadline: float
 

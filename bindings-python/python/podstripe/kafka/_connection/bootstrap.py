@@ -15,6 +15,7 @@ from kafka import errors
 from kafka.admin import KafkaAdminClient
 from kafka.protocol.metadata import MetadataRequest
 
+from .._admin import Admin
 from .._internals import connected_client
 from .._requests import words_of
 from .environment import override
@@ -35,7 +36,7 @@ class ConnectError(Exception):
         self.is_final = is_final
 
 
-def connect(servers: str, options: dict[str, Any], timeout: float, retry_for: float) -> Any:
+def connect(servers: str, options: dict[str, Any], timeout: float, retry_for: float) -> Admin:
     """Returns an admin client within `timeout` seconds. Addresses that fail are retried for `retry_for` seconds."""
     addresses = list(dict.fromkeys(_address(text) for text in servers.strip(", ").split(",")))
     if options.get("sasl_mechanism") == "AWS_MSK_IAM":
@@ -44,7 +45,7 @@ def connect(servers: str, options: dict[str, Any], timeout: float, retry_for: fl
         if region := host[1] if host else os.environ.get("AWS_REGION"):
             override("AWS_DEFAULT_REGION", region)
     start = time.monotonic()
-    results: SimpleQueue[Any] = SimpleQueue()
+    results: SimpleQueue[Admin | None] = SimpleQueue()
     failures: dict[tuple[str, int], ConnectError] = {}
     finished, winner = Event(), Lock()
 
@@ -111,7 +112,7 @@ def _address(text: str) -> tuple[str, int]:
     return found[1], int(found[2])
 
 
-def _open(address: tuple[str, int], options: dict[str, Any], timeout: float) -> Any:
+def _open(address: tuple[str, int], options: dict[str, Any], timeout: float) -> Admin:
     host, port = address
     server = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
     try:
@@ -120,7 +121,7 @@ def _open(address: tuple[str, int], options: dict[str, Any], timeout: float) -> 
         raise ConnectError(f"cannot connect to {server}: {getattr(error, 'strerror', None) or error}") from error
     client = partial(connected_client, MetadataRequest(topics=[], allow_auto_topic_creation=False))
     try:
-        return KafkaAdminClient(
+        admin: Admin = KafkaAdminClient(
             bootstrap_servers=server, bootstrap_timeout_ms=timeout * 1000, kafka_client=client, **options
         )
     except Exception as error:
@@ -136,3 +137,4 @@ def _open(address: tuple[str, int], options: dict[str, Any], timeout: float) -> 
             raise ConnectError(failure, is_final=True) from error
         hint = "; it may also require a client certificate" if "ssl_context" in options else ""
         raise ConnectError(f"{NOT_A_BROKER}{hint} ({words_of(error)})") from error
+    return admin

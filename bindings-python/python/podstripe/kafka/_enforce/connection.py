@@ -9,6 +9,7 @@ from typing import Any
 
 from kafka.protocol.metadata import MetadataRequest
 
+from .._admin import Admin, AdminLike, Connect
 from .._execute.cluster import Cluster
 from .._execute.error import ExecutionError
 from .._internals import send
@@ -23,7 +24,7 @@ CLOSE_SECONDS = 2
 class Connection:
     """Reads a cluster through `admin`, or through the clients that it returns if it is a function."""
 
-    def __init__(self, admin: Any, timeout: float) -> None:
+    def __init__(self, admin: AdminLike | Connect, timeout: float) -> None:
         self._admin, self._timeout = admin, timeout
         self._cluster: Cluster | None = None
         self._rule_topic: RuleTopic | None = None
@@ -32,7 +33,7 @@ class Connection:
         """The total time spent reading."""
 
     @property
-    def admin(self) -> Any:
+    def admin(self) -> Admin:
         """The current client."""
         return self._connected().admin
 
@@ -85,9 +86,10 @@ class Connection:
                 admin = self._admin() if callable(self._admin) else self._admin
             except Exception as error:
                 raise ExecutionError(words_of(error)) from error
-            self._cluster, self._rule_topic = Cluster(admin, self._timeout), RuleTopic(admin)
+            self._cluster = Cluster(admin, self._timeout)
+            self._rule_topic = RuleTopic(self._cluster.admin)
         return self._cluster
 
 
-def _metadata(admin: Any) -> Any:
+def _metadata(admin: Admin) -> Any:
     return send(admin, MetadataRequest(topics=None, allow_auto_topic_creation=False))

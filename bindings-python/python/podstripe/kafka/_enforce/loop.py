@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from ... import PlacementError
+from .._admin import AdminLike, Connect
 from .._execute.error import ExecutionError
 from .._execute.journal import opened
 from .budget import Budget
@@ -31,7 +32,7 @@ MAX_PAUSE_SECONDS = 30
 
 
 def enforce(
-    admin: Any,
+    admin: AdminLike | Connect,
     journal: str | PathLike[str],
     *,
     pods: TextLike | Mapping[Any, Any] | None = None,

@@ -10,16 +10,17 @@ from kafka.admin import AlterConfigOp, ConfigResourceType
 from kafka.errors import ElectionNotNeededError, NoReassignmentInProgressError, for_code
 from kafka.protocol.admin import AlterPartitionReassignmentsRequest, ElectionType, IncrementalAlterConfigsRequest
 
+from .._admin import Admin, NewPartitions, NewTopic, Outcome
 from .._internals import send, send_to_controller
 
 if TYPE_CHECKING:
     from ... import ClusterAction
 
 Rejections = Iterator[tuple["ClusterAction", Exception]]
-Sender = Callable[[Any, Sequence["ClusterAction"]], Rejections]
+Sender = Callable[[Admin, Sequence["ClusterAction"]], Rejections]
 
 
-def set_configs(admin: Any, actions: Sequence[ClusterAction], *, validate_only: bool = False) -> Rejections:
+def set_configs(admin: Admin, actions: Sequence[ClusterAction], *, validate_only: bool = False) -> Rejections:
     """Alters configs incrementally. The client's own call returns errors as text, without their codes."""
     by_broker: dict[int | None, dict[str, list[ClusterAction]]] = {}
     for action in actions:
@@ -40,7 +41,7 @@ def _entry(action: ClusterAction) -> tuple[str | None, int, str | None]:
     return action.name, AlterConfigOp.DELETE if action.value is None else AlterConfigOp.SET, action.value
 
 
-def _error(response: Any) -> Exception:
+def _error(response: Outcome) -> Exception:
     error: Exception = for_code(response.error_code)(response.error_message or "")
     return error
 
@@ -49,7 +50,7 @@ def _by_partition(actions: Sequence[ClusterAction]) -> dict[Any, ClusterAction]:
     return {TopicPartition(action.topic, action.partition): action for action in actions}
 
 
-def reassign(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
+def reassign(admin: Admin, actions: Sequence[ClusterAction]) -> Rejections:
     """Starts or cancels reassignments. The client's own call drops Kafka's error messages."""
     wanted = _by_partition(actions)
     topic = AlterPartitionReassignmentsRequest.ReassignableTopic
@@ -68,7 +69,7 @@ def reassign(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
                 yield wanted[results.name, result.partition_index], _error(result)
 
 
-def elect(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
+def elect(admin: Admin, actions: Sequence[ClusterAction]) -> Rejections:
     """Elects preferred leaders."""
     wanted = _by_partition(actions)
     topics: dict[str, list[int]] = {}
@@ -77,18 +78,18 @@ def elect(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
     response = admin.elect_leaders(ElectionType.PREFERRED, topics, raise_errors=False)
     if response.error_code:
         raise for_code(response.error_code)()
-    for topic in response.replica_election_results:
-        for result in topic.partition_result:
+    for election in response.replica_election_results:
+        for result in election.partition_result:
             if result.error_code not in (0, ElectionNotNeededError.errno):
-                yield wanted[topic.topic, result.partition_id], _error(result)
+                yield wanted[election.topic, result.partition_id], _error(result)
 
 
 def create_topics(
-    admin: Any, actions: Sequence[ClusterAction], configs: Mapping[str, str], *, validate_only: bool = False
+    admin: Admin, actions: Sequence[ClusterAction], configs: Mapping[str, str], *, validate_only: bool = False
 ) -> Rejections:
     """Creates topics with manual assignments. A topic's own configs take precedence over `configs`."""
-    wanted = {action.topic: action for action in actions}
-    topics = {
+    wanted = {action.topic or "": action for action in actions}
+    topics: dict[str, NewTopic] = {
         name: {
             "assignments": dict(enumerate(map(list, action.assignment))),
             "configs": {**configs, **(action.configs or {})},
@@ -100,10 +101,10 @@ def create_topics(
             yield wanted[topic["name"]], for_code(topic["error_code"])(topic["error_message"] or "")
 
 
-def add_partitions(admin: Any, actions: Sequence[ClusterAction], *, validate_only: bool = False) -> Rejections:
+def add_partitions(admin: Admin, actions: Sequence[ClusterAction], *, validate_only: bool = False) -> Rejections:
     """Grows topics. Kafka rejects the request if the partition count has changed meanwhile."""
-    wanted = {action.topic: action for action in actions}
-    topics = {
+    wanted = {action.topic or "": action for action in actions}
+    topics: dict[str, NewPartitions] = {
         name: {"count": (it.partition or 0) + len(it.assignment), "assignments": list(map(list, it.assignment))}
         for name, it in wanted.items()
     }

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from ... import PlacementError
 from ..._calls import apply_step
+from .._admin import AdminLike
 from .._internals import addresses_of
 from .._probe.inspector import Inspector
 from .cluster import Cluster
@@ -34,7 +35,7 @@ def rollback_path(journal: Path) -> Path:
 
 
 def apply(
-    admin: Any,
+    admin: AdminLike,
     plan: PlanLike | None,
     journal: str | PathLike[str],
     *,

@@ -7,11 +7,12 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import groupby
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from kafka.errors import AuthorizationError, KafkaError, NotControllerError
 
 from ..._reads import TOPIC_CONFIGS
+from .._admin import Admin, AdminLike
 from .._connection.bootstrap import NO_TOKEN, security_failure
 from .._internals import forget_controller, prepare
 from .._kafka_python import is_transient
@@ -47,11 +48,12 @@ PERMISSIONS = {
 class Cluster:
     """A cluster behind a `KafkaAdminClient`. No call takes much longer than `timeout` seconds."""
 
-    def __init__(self, admin: Any, timeout: float, topic_configs: Mapping[str, str] | None = None) -> None:
+    def __init__(self, admin: AdminLike, timeout: float, topic_configs: Mapping[str, str] | None = None) -> None:
         if not hasattr(admin, "alter_partition_reassignments"):
             raise TypeError(f"expected a KafkaAdminClient of kafka-python 3, got {type(admin).__qualname__}")
-        prepare(admin)
-        self.admin, self.timeout = admin, timeout
+        self.admin = cast(Admin, admin)
+        prepare(self.admin)
+        self.timeout = timeout
         self.observer: Observer | None = None
         """The observer of the latest snapshot."""
         self.topic_configs = topic_configs or {}
@@ -82,7 +84,7 @@ class Cluster:
         deadline, is_first = time.monotonic() + self.timeout, self.observer is None
         rule = self.rule_facts if self._knows_rule else None
 
-        def read(admin: Any) -> tuple[Observer, float, str]:
+        def read(admin: Admin) -> tuple[Observer, float, str]:
             observer = Observer(admin, self.observer, only if self._knows_rule else ())
             observer.configs = self.wanted_configs
             return observer, time.monotonic(), observer.snapshot(sizes=sizes, rule=rule, reads_rule=self.reads_rule)
@@ -147,13 +149,13 @@ class Cluster:
         errors = (error for batch in batches for error in self.create(batch, True, warn)[1].items())
         return [{"topic": topic, "error": described(error)} for topic, error in errors if not is_transient(error)]
 
-    def attempt(self, job: Callable[[Any], Result]) -> Result | None:
+    def attempt(self, job: Callable[[Admin], Result]) -> Result | None:
         """Calls a function with the admin client once. Returns `None` if it fails."""
         with suppress(_Transient, ExecutionError):
             return self._call(partial(job, self.admin))
         return None
 
-    def ask(self, job: Callable[[Any], Result], permission: str = DESCRIBE) -> Result:
+    def ask(self, job: Callable[[Admin], Result], permission: str = DESCRIBE) -> Result:
         """Calls a function with the admin client, and again after a transient error."""
         deadline = time.monotonic() + self.timeout
         while True:
@@ -229,7 +231,9 @@ class _Transient(Exception):
     """A request failed, but a later one may succeed."""
 
 
-def _listed(send: actions.Sender, batch: Sequence[ClusterAction], admin: Any) -> list[tuple[ClusterAction, Exception]]:
+def _listed(
+    send: actions.Sender, batch: Sequence[ClusterAction], admin: Admin
+) -> list[tuple[ClusterAction, Exception]]:
     return list(send(admin, batch))
 
 

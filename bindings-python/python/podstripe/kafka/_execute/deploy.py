@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from ..._calls import deploy_step
 from ..._reads import PROBE_TOPIC
+from .._admin import AdminLike, Connect
 from .apply import ACTIVE
 from .commands import Command, Commands, arguments_of
 from .error import ExecutionError
@@ -32,7 +33,7 @@ LEADERSHIP = ("reassign", "elect")
 
 
 def deploy(
-    admin: Any,
+    admin: AdminLike | Connect,
     restart: Command | None,
     journal: str | PathLike[str],
     *,
@@ -44,7 +45,7 @@ def deploy(
     timeout: float = 30,
     verify: Command | None = None,
     probe: bool | Literal["auto"] = False,
-    probe_client: Any = None,
+    probe_client: AdminLike | None = None,
     take_over: bool = False,
     warn: Callable[[str], None] = warnings.warn,
     traffic: bool | None = None,
@@ -126,7 +127,7 @@ class _Driver:
     watch: Watch = field(default_factory=Watch)
     reported: set[str] = field(default_factory=set)
 
-    def begin(self, probe_client: Any, *, may_skip_probe: bool) -> DeployStep:
+    def begin(self, probe_client: AdminLike | None, *, may_skip_probe: bool) -> DeployStep:
         """Returns the first step, once it is known whether the probe can run."""
         if self.journal.text is not None:
             # The brokers with the new build must be known before the first read, so that it can avoid them.

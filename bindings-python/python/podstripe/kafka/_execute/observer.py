@@ -13,6 +13,7 @@ from kafka.protocol.admin import DescribeLogDirsRequest
 
 from ... import _native
 from ..._reads import PROBE_TOPIC, RATE_CONFIGS, RETENTION_CONFIGS, TOPIC_CONFIGS
+from .._admin import Admin, Reassignments, TopicMetadata
 from .._internals import addresses_of, forget_failed_logins, refresh_brokers
 from .._kafka_python import KafkaPython
 from .._requests import replicas_on
@@ -33,7 +34,7 @@ WITNESSES = 3
 """The number of brokers whose metadata is compared with a snapshot."""
 
 
-def _refresh(admin: Any) -> None:
+def _refresh(admin: Admin) -> None:
     forget_failed_logins(admin)
     refresh_brokers(admin)
 
@@ -57,7 +58,7 @@ class ProbeObserver:
         self._all: dict[str, Any] = {}
         self._next_full_read = 0.0
 
-    def snapshot(self, admin: Any) -> str:
+    def snapshot(self, admin: Admin) -> str:
         """Returns a snapshot. The published rule, and which brokers are cordoned, are read once."""
         _refresh(admin)
         reader = KafkaPython(admin)
@@ -85,14 +86,14 @@ class Observer(KafkaPython):
     With `only`, the snapshot may leave out all other topics that are not being reassigned.
     """
 
-    def __init__(self, admin: Any, previous: Observer | None, only: Collection[str] = ()) -> None:
+    def __init__(self, admin: Admin, previous: Observer | None, only: Collection[str] = ()) -> None:
         super().__init__(admin)
         self._only = set(only)
         self._visibility: _Visibility | None = previous._visibility if previous else None
         self._cordons: dict[str, Any] | None = previous._cordons if previous else None
         """The empty log directories, which are read once. The probe cannot use a cordoned broker."""
-        self._moving_before: dict[Any, Any] = {}
-        self._topics: list[dict[str, Any]] = []
+        self._moving_before: Reassignments = {}
+        self._topics: list[TopicMetadata] = []
         self.is_kraft = False
         self.rule_facts: dict[str, Any] = {}
         """The snapshot's fields for the rule topic. Empty if it does not exist."""
@@ -156,7 +157,7 @@ class Observer(KafkaPython):
             "leader_epochs": {name: each for name, each in epochs.items() if min(each, default=-1) >= 0},
         }
 
-    def _describe_topics(self) -> list[dict[str, Any]]:
+    def _describe_topics(self) -> list[TopicMetadata]:
         if self._only and self._visibility is not None:
             self._only |= {at.topic for at in self._moving_before}
             topics = list(self.admin.describe_topics(sorted(self._only)))
@@ -175,7 +176,7 @@ class Observer(KafkaPython):
             for topic in self._topics
         ]
 
-    def _reassignments(self) -> Any:
+    def _reassignments(self) -> Reassignments:
         # One that ends while the topics are read would otherwise look like a partition with too many replicas.
         return self._moving_before | super()._reassignments()
 
@@ -184,7 +185,7 @@ class Observer(KafkaPython):
         is_own = config.config_source == ConfigSourceType.DYNAMIC_BROKER_CONFIG
         return bool(is_own or config.is_sensitive or config.name not in RATE_CONFIGS)
 
-    def _add_eligible(self, topics: list[dict[str, Any]]) -> None:
+    def _add_eligible(self, topics: list[TopicMetadata]) -> None:
         """No decision depends on eligible leader replicas."""
 
     def _hidden_topics(self, visible: set[str]) -> set[str]:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from kafka import errors
 
 from ... import ClusterAction, PublishStep
+from .._admin import Admin, PartitionMetadata
 from .._requests import words_of
 from .._rule_log import TOPIC
 from .actions import create_topics, set_configs
@@ -60,8 +60,10 @@ class Preparation:
                 raise ExecutionError(f"topic {TOPIC} has not moved within {self._cluster.timeout:g} s; publish again")
             time.sleep(PAUSE_SECONDS / 2)
 
-    def _has_moved(self, admin: Any) -> bool:
-        rows = {row["partition_index"]: row for topic in admin.describe_topics([TOPIC]) for row in topic["partitions"]}
+    def _has_moved(self, admin: Admin) -> bool:
+        rows: dict[int | None, PartitionMetadata] = {
+            row["partition_index"]: row for topic in admin.describe_topics([TOPIC]) for row in topic["partitions"]
+        }
         return all(
             (row := rows.get(move.partition)) and set(row["replica_nodes"]) == set(row["isr_nodes"]) == {*move.replicas}
             for move in self._step.moves
@@ -70,7 +72,7 @@ class Preparation:
     def _send(self, configs: Mapping[str, str], *, validate_only: bool) -> Exception | None:
         """Creates the topic or sets its configs, and returns Kafka's error."""
 
-        def send(admin: Any) -> list[tuple[ClusterAction, Exception]]:
+        def send(admin: Admin) -> list[tuple[ClusterAction, Exception]]:
             if self._step.creation is not None:
                 return list(create_topics(admin, [self._step.creation], configs, validate_only=validate_only))
             changes = [ClusterAction(kind="setConfig", topic=TOPIC, name=it, value=configs[it]) for it in configs]

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from ..._calls import probe_step
+from .._admin import AdminLike
 from .cluster import Cluster
 from .error import ExecutionError
 from .observer import ProbeObserver
@@ -19,9 +20,9 @@ if TYPE_CHECKING:
 
 
 def probe(
-    admin: Any,
+    admin: AdminLike,
     *,
-    probe_client: Any = None,
+    probe_client: AdminLike | None = None,
     progress: Callable[[ProbeStep], None] | None = None,
     dry_run: bool = False,
     timeout: float = 30,
@@ -53,7 +54,7 @@ def probe(
         return probe_step(snapshot, int(time.time()), samples=prober.samples(), **watch.arguments(), **options)
 
     canaries: list[int] = []
-    with avoiding(admin, lambda: canaries):
+    with avoiding(cluster.admin, lambda: canaries):
         # The first read may go to a canary that hides a topic, so it serves only to find the canaries.
         canaries += (row.broker for row in decide().evidence.brokers)
         observer.watched = None if traffic or only_measures or options.get("baseline") else ()
@@ -70,7 +71,7 @@ def probe(
                     progress(step)
                 prober.follow(step.probing)
                 watch.remember(step)
-                watch.follow(step, admin)
+                watch.follow(step, cluster.admin)
                 if step.watching is not None and not step.watching.survey:
                     observer.watched = [it.topic for it in step.watching.topics]
                 cluster.pause()

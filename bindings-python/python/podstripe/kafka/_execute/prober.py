@@ -14,6 +14,7 @@ from kafka.errors import AuthorizationError, KafkaError, TopicAlreadyExistsError
 from kafka.protocol.metadata import MetadataRequest
 
 from ..._reads import PROBE_TOPIC as TOPIC
+from .._admin import Admin, AdminLike
 from .._internals import send
 from .._kafka_python import is_transient
 from .._probe.connection import Failure
@@ -37,7 +38,7 @@ CLEANUP_SECONDS = 3
 class Prober:
     """Probes through `client`, or with the settings of the cluster's admin client. That one creates the topic."""
 
-    def __init__(self, cluster: Cluster, client: Any = None) -> None:
+    def __init__(self, cluster: Cluster, client: AdminLike | None = None) -> None:
         self._cluster = cluster
         self._client = cluster if client is None else Cluster(client, cluster.timeout)
         self._sampler: Sampler | None = None
@@ -98,7 +99,8 @@ class Prober:
         wanted = [ConfigResource("TOPIC", TOPIC, {SIZE_LIMIT: None})]
         with suppress(ExecutionError, KeyError, TypeError, ValueError):
             configs = self._cluster.ask(lambda admin: admin.describe_configs(wanted, config_filter="all"))
-            return int(configs["topic"][TOPIC][SIZE_LIMIT]["value"])
+            if (limit := configs["topic"][TOPIC][SIZE_LIMIT]["value"]) is not None:
+                return int(limit)
         return DEFAULT_SIZE_LIMIT
 
     def samples(self) -> list[dict[str, Any]]:
@@ -117,7 +119,7 @@ class Prober:
         self._sampler = self._tester = None
 
 
-def _cannot_create(work: ProbeWork, admin: Any) -> str | None:
+def _cannot_create(work: ProbeWork, admin: Admin) -> str | None:
     wanted = [action for action in work.actions if action.kind == "createTopic"]
     for _, error in actions.create_topics(admin, wanted, work.configs, validate_only=True) if wanted else ():
         if isinstance(error, AuthorizationError):
@@ -132,7 +134,7 @@ def _cannot_create(work: ProbeWork, admin: Any) -> str | None:
 def delete_topic(cluster: Cluster) -> None:
     """Deletes the probe's topic, or warns that it stays."""
 
-    def delete(admin: Any) -> None:
+    def delete(admin: Admin) -> None:
         try:
             admin.delete_topics([TOPIC])
         except UnknownTopicOrPartitionError:

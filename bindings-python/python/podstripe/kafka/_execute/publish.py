@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from kafka.errors import AuthorizationError
 
 from ..._calls import load, publish_step
+from .._admin import AdminLike
 from .._rule_log import TOPIC
 from .._rule_topic import FAILURES, RuleTopic, cause_of
 from .cluster import Cluster
@@ -28,7 +29,7 @@ Result = TypeVar("Result")
 
 
 def publish(
-    admin: Any,
+    admin: AdminLike,
     *,
     pods: TextLike | Mapping[Any, Any] | None = None,
     canary: CanaryLike | None = None,
@@ -59,7 +60,9 @@ def publish(
     """
     if withdraw and any(given is not None for given in (pods, canary, rules, retiring, demoted)):
         raise TypeError("withdraw cannot be used together with pods, canary, rules, retiring or demoted")
-    cluster, topic, (by, at) = Cluster(admin, timeout), RuleTopic(admin), identity()
+    cluster = Cluster(admin, timeout)
+    topic = RuleTopic(cluster.admin)
+    by, at = identity()
     lease = Lease("publish", lambda: None, warn, take_over=take_over, publishes=True)
 
     def observe() -> Callable[..., PublishStep]:

@@ -7,12 +7,13 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from .._admin import Admin
 from .._internals import addresses_of, is_backing_off, routed
 
 
 @contextmanager
 def avoiding(
-    admin: Any, distrusted: Callable[[], Collection[int]], forwards: Callable[[], bool] = lambda: False
+    admin: Admin, distrusted: Callable[[], Collection[int]], forwards: Callable[[], bool] = lambda: False
 ) -> Iterator[None]:
     """Sends requests for any broker to a trusted one, if there is one.
 

@@ -7,6 +7,7 @@ from contextlib import ExitStack
 from typing import Any
 
 from ... import _native
+from .._admin import AdminLike, Connect
 from .._requests import words_of
 from .cluster import Cluster
 from .error import ExecutionError
@@ -23,7 +24,7 @@ def unreadable(why: str) -> str:
 class View:
     """Reads through `admin`, or through the client that it returns if it is a function, until `stack` is closed."""
 
-    def __init__(self, admin: Any, timeout: float, stack: ExitStack) -> None:
+    def __init__(self, admin: AdminLike | Connect, timeout: float, stack: ExitStack) -> None:
         self._admin, self._timeout, self._stack = admin, timeout, stack
         self.cluster: Cluster | None = None
         self.deployed: Collection[int] = ()
@@ -56,6 +57,6 @@ class View:
             return {*self.deployed, *(cluster.observer.unreachable if cluster.observer else ())}
 
         self._stack.enter_context(
-            avoiding(admin, distrusted, lambda: bool(cluster.observer and cluster.observer.is_kraft))
+            avoiding(cluster.admin, distrusted, lambda: bool(cluster.observer and cluster.observer.is_kraft))
         )
         return cluster

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from .._admin import Admin
 from .._internals import addresses_of
 from .._probe.inspector import Inspector
 from .._probe.offsets import Watcher
@@ -32,7 +33,7 @@ class Watch:
         """Keeps the memory of a step."""
         self._memory = step.memory or self._memory
 
-    def follow(self, step: DeployStep | ProbeStep, admin: Any) -> None:
+    def follow(self, step: DeployStep | ProbeStep, admin: Admin) -> None:
         """Starts, changes or stops reading, with the settings of an admin client."""
         if step.inspecting is not None:
             self._inspector = self._inspector or Inspector(admin.config)

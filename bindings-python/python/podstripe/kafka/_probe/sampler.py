@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 import time
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import closing, suppress
 from threading import Lock
 from typing import TYPE_CHECKING, Any
@@ -30,7 +30,7 @@ GRACE_SECONDS = 3
 class Sampler:
     """Probes brokers with the settings of a kafka-python client, starting from these addresses."""
 
-    def __init__(self, config: dict[str, Any], addresses: dict[int, Address], topic: str) -> None:
+    def __init__(self, config: Mapping[str, Any], addresses: dict[int, Address], topic: str) -> None:
         self._loop = Loop(config)
         self._addresses, self._topic = addresses, topic
         self._partitions: dict[int, int] = {}
