@@ -2,6 +2,7 @@
 
 import json
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from kafka import TopicPartition
@@ -162,3 +163,24 @@ def test_a_token_endpoint_that_is_down_is_waited_for_but_a_rejected_login_is_not
     assert ask(f"{NO_TOKEN}: Connection refused") == "answer"
     with pytest.raises(ExecutionError, match="authentication failed"):
         ask("invalid credentials")
+
+
+@pytest.mark.parametrize("has_snapshot", [False, True])
+def test_all_inspections_share_one_inspector_and_one_read_by_the_driver(has_snapshot, tmp_path, monkeypatch):
+    admin = admin_with()
+    admin.answers["describe_configs"]["topic"]["orders"] |= {
+        "retention.ms": {"value": "604800000"},
+        "retention.bytes": {"value": "-1"},
+    }
+    admin._manager.cluster.brokers = list
+    inspector = Mock()
+    inspector.read.return_value = {"at_millis": 0, "brokers": []}
+    connect = Mock(return_value=inspector)
+    monkeypatch.setattr("podstripe.kafka._execute.apply.Inspector", connect)
+    snapshot = read(admin) if has_snapshot else None
+    admin.asked.clear()
+    step = apply(admin, plan([2, 1], [1, 2]), tmp_path / "plan.journal", dry_run=True, snapshot=snapshot)
+    assert step.status == "confirm"
+    assert admin.asked.count("describe_cluster") == 1
+    assert connect.call_count == 1
+    assert [name for name, _, _ in inspector.method_calls] == ["read", "read", "close"]

@@ -6,6 +6,7 @@ import time
 import warnings
 from collections.abc import Callable, Collection, Mapping
 from contextlib import ExitStack, closing
+from dataclasses import dataclass
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -79,100 +80,153 @@ def apply(
     is_cancelling = bool(options.get("cancel"))
     tolerate = warn if is_cancelling and plan is not None else None
     with opened(Path(journal), read_only=dry_run, tolerate=tolerate) as stored, ExitStack() as stack:
-        what, is_optional = "enforce" if gives_way else "apply", bool(options.get("ignore_cluster_rule"))
+        what = "enforce" if gives_way else "apply"
+        is_optional = bool(options.get("ignore_cluster_rule"))
         lease = Lease(what, stored.identify, warn, take_over=take_over, gives_way=gives_way, is_optional=is_optional)
         stack.callback(lease.close)
         # A person's cancellation is a repair, which waits for nothing.
         cluster.reads_rule = gives_way or not is_cancelling
-
-        def decide(only: Collection[str] = (), **given: Any) -> ApplyStep:
-            now = cluster.observe(sizes=True, only=only)
-            return apply_step(now, int(time.time()), journal=stored.text, **options, **given)
-
-        def validate(**given: Any) -> ApplyStep:
-            return _first_step(cluster, plan=plan, journal=stored.text, **options, **given)
-
-        def begin() -> ApplyStep:
-            if is_cancelling:
-                return _begin_cancelling(decide, plan, stored, warn)
-            return cluster.undisputed(validate)
-
-        if plan is None or is_cancelling:
-            step = begin()
-        else:
-            request = {**options, "plan": plan, "journal": stored.text}
-            now = snapshot or cluster.observe(sizes=True)
-            step = apply_step(now, int(time.time()), first=True, created={}, inspections=[], **request)
-            if step.is_creation:
-                creation = Creation(cluster, now, request, warn)
-                _check_topic_configs(step, cluster, warn)
-                step = creation.check(step, dry_run=dry_run)
-                if dry_run or step.status != "confirm":
-                    return step
-                return creation.run(lambda: confirm is None or confirm(step), progress) or step
-            # Throttles are restored from what the driver's own snapshots show.
-            step = begin() if snapshot or step.inspecting is not None else cluster.undisputed(validate, step)
-        if not dry_run and not cluster.reads_rule:
-            lease.offer(cluster)
-        elif not dry_run and _needs_lease(step) and lease.take(cluster):
-            step = begin()
-        if not is_cancelling:
-            _check_topic_configs(step, cluster, warn)
-        if failures := cluster.validate_creations(
-            () if step.skips_validation else step.creations, warn if dry_run else None
-        ):
-            if topic_configs:
-                raise ExecutionError(f"Kafka would not create topic {failures[0]['topic']}: {failures[0]['error']}")
-            step = validate(failures=failures)
+        driver = _Driver(cluster, plan, stored, options, lease, warn, dry_run)
+        step = driver.begin(snapshot)
         if dry_run:
             return step
-        if step.status == "confirm":
-            lease.describe(_task(step))
-            if step.plan is not None:
-                cluster.require_alter()
-            if confirm is not None and not confirm(step):
-                return step
-            if step.records:
-                lease.write(step.records)
-                cluster.forget_rule()
-            if step.rollback is not None:
-                write_durably(rollback_path(stored.path), step.rollback)
-            stored.store(step.journal)
-            # The question may have taken a while.
-            step = decide(first=True)
-        elif step.status in ACTIVE:
-            # A resumed run has no review that would show them.
-            for finding in step.findings:
-                warn(finding.message)
+        if driver.creation is not None:
+            return _create(driver.creation, step, confirm, progress)
+        confirmed = driver.confirm(step, confirm)
+        if confirmed is None:
+            return step
+        return driver.run(confirmed, progress)
+
+
+@dataclass
+class _Driver:
+    cluster: Cluster
+    plan: PlanLike | None
+    journal: Journal
+    options: dict[str, Any]
+    lease: Lease
+    warn: Callable[[str], None]
+    dry_run: bool
+    creation: Creation | None = None
+    """Set by `begin` if the plan only creates partitions."""
+
+    def begin(self, snapshot: str | None) -> ApplyStep:
+        """Returns the validated first step, and takes the lease if the run needs it."""
+        if self.plan is None or self._is_cancelling:
+            return self._prepare(self._first_step())
+        request = {**self.options, "plan": self.plan, "journal": self.journal.text}
+        now = snapshot or self.cluster.observe(sizes=True)
+        step = apply_step(now, int(time.time()), first=True, created={}, inspections=[], **request)
+        if step.is_creation:
+            self.creation = Creation(self.cluster, now, request, self.warn)
+            _check_topic_configs(step, self.cluster, self.warn)
+            return self.creation.check(step, dry_run=self.dry_run)
+        if snapshot:
+            # Throttles are restored from what the driver's own snapshots show.
+            return self._prepare(self._first_step())
+        if step.inspecting is not None:
+            step = self._validate(now)
+        return self._prepare(self.cluster.undisputed(self._validate, step))
+
+    def confirm(self, step: ApplyStep, ask: Callable[[ApplyStep], bool] | None) -> ApplyStep | None:
+        """Asks whether to start a new run, and records it. Returns the step to run, or `None` if it is declined."""
+        if step.status != "confirm":
+            if step.status in ACTIVE:
+                # A resumed run has no review that would show them.
+                for finding in step.findings:
+                    self.warn(finding.message)
+            return step
+        self.lease.describe(_task(step))
+        if step.plan is not None:
+            self.cluster.require_alter()
+        if ask is not None and not ask(step):
+            return None
+        if step.records:
+            self.lease.write(step.records)
+            self.cluster.forget_rule()
+        if step.rollback is not None:
+            write_durably(rollback_path(self.journal.path), step.rollback)
+        self.journal.store(step.journal)
+        # The question may have taken a while.
+        return self._decide(first=True)
+
+    def run(self, step: ApplyStep, progress: Callable[[ApplyStep], None] | None) -> ApplyStep:
+        """Performs steps until the run ends, and returns the last one."""
         while True:
-            if step.status in ACTIVE and cluster.reads_rule:
-                lease.check()
-                if lease.take(cluster):
+            if step.status in ACTIVE and self.cluster.reads_rule:
+                self.lease.check()
+                if self.lease.take(self.cluster):
                     # A rule was published during the run.
-                    step = decide(first=True)
-            stored.store(step.journal)
+                    step = self._decide(first=True)
+            self.journal.store(step.journal)
             if step.status not in ACTIVE:
                 return step
             if progress is not None:
                 progress(step)
-            failures = cluster.perform(step.actions)
-            cluster.pause()
-            if lease.is_wanted and not options.get("cancel"):
-                options["cancel"] = True
-                step = decide(first=True)
+            failures = self.cluster.perform(step.actions)
+            self.cluster.pause()
+            if self.lease.is_wanted and not self._is_cancelling:
+                self.options["cancel"] = True
+                step = self._decide(first=True)
             else:
-                step = decide(step.next_topics, failures=failures)
+                step = self._decide(step.next_topics, failures=failures)
 
+    @property
+    def _is_cancelling(self) -> bool:
+        return bool(self.options.get("cancel"))
 
-def _first_step(cluster: Cluster, **request: Any) -> ApplyStep:
-    """Returns the first step of a run, after the inspections of brokers that it asks for."""
-    now, inspections = cluster.observe(sizes=True), list[Any]()
-    while True:
+    def _decide(self, only: Collection[str] = (), **given: Any) -> ApplyStep:
+        now = self.cluster.observe(sizes=True, only=only)
+        return apply_step(now, int(time.time()), journal=self.journal.text, **self.options, **given)
+
+    def _first_step(self) -> ApplyStep:
+        if self._is_cancelling:
+            return _begin_cancelling(self._decide, self.plan, self.journal, self.warn)
+        return self.cluster.undisputed(self._validate)
+
+    def _validate(self, own_snapshot: str | None = None, **given: Any) -> ApplyStep:
+        """Returns a first step, after the inspections of brokers that it asks for."""
+        now = own_snapshot or self.cluster.observe(sizes=True)
+        request = dict(plan=self.plan, journal=self.journal.text, **self.options, **given)
+        inspections: list[dict[str, Any]] = []
         step = apply_step(now, int(time.time()), first=True, inspections=inspections, **request)
         if step.inspecting is None:
             return step
-        with closing(Inspector(cluster.admin.config)) as inspector:
-            inspections.append(inspector.read(step.inspecting, addresses_of(cluster.admin)))
+        with closing(Inspector(self.cluster.admin.config)) as inspector:
+            while step.inspecting is not None:
+                inspections.append(inspector.read(step.inspecting, addresses_of(self.cluster.admin)))
+                step = apply_step(now, int(time.time()), first=True, inspections=inspections, **request)
+        return step
+
+    def _prepare(self, step: ApplyStep) -> ApplyStep:
+        """Takes the lease, and has Kafka check the plan's creations. Either can change the first step."""
+        if not self.dry_run:
+            if not self.cluster.reads_rule:
+                self.lease.offer(self.cluster)
+            elif _needs_lease(step) and self.lease.take(self.cluster):
+                step = self._first_step()
+        if not self._is_cancelling:
+            _check_topic_configs(step, self.cluster, self.warn)
+        if step.skips_validation:
+            return step
+        failures = self.cluster.validate_creations(step.creations, self.warn if self.dry_run else None)
+        if not failures:
+            return step
+        if self.cluster.topic_configs:
+            raise ExecutionError(f"Kafka would not create topic {failures[0]['topic']}: {failures[0]['error']}")
+        return self._validate(failures=failures)
+
+
+def _create(
+    creation: Creation,
+    step: ApplyStep,
+    confirm: Callable[[ApplyStep], bool] | None,
+    progress: Callable[[ApplyStep], None] | None,
+) -> ApplyStep:
+    """Confirms and runs a plan that only creates partitions."""
+    if step.status != "confirm":
+        return step
+    return creation.run(lambda: confirm is None or confirm(step), progress) or step
 
 
 def _task(step: ApplyStep) -> str:
