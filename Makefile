@@ -301,7 +301,7 @@ kafka-releases: $(VENV)/test.group python python-installed js
 	$(LIVE_TEST) -m "$(MARKS)" -k "$(SELECT)" tests/live/production
 
 # Repetitions, older Kafka releases, long seeded runs, and the fully optimised wheel and addon.
-.PHONY: test-long test-slow test-rust-long test-calculator-long test-lowest test-peers
+.PHONY: test-long test-slow test-rust-long recorded-runs test-calculator-long test-lowest test-peers
 
 test-long: prepared
 	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites MARKS=slow BESIDE="packages test-rust-long test-slow bench-memory"
@@ -321,6 +321,10 @@ test-peers: npm-tools npm-packages
 # The long seeded runs use the development builds, for their overflow checks.
 test-rust-long:
 	LONG_TESTS=1 cargo test -q --test it -- --include-ignored
+
+# Compares `apply` and `deploy` with all digests in tests/recorded-runs. UPDATE=1 records them again.
+recorded-runs:
+	APPLY_RUNS=5000 cargo test -q --profile simulation --test it execute::recorded
 
 test-calculator-long: calculator-built python
 	@tools/need chromium

@@ -155,7 +155,8 @@ impl Deployer {
                         kafka.partitions().map(|it| it.replicas.iter().copied().collect()).collect()
                     };
                     let before = members(&self.kafka);
-                    self.kafka.perform(action).unwrap();
+                    // After a rejected order, the election goes to a replica that may be down.
+                    assert!(self.kafka.perform(action).is_ok() || self.rejects_reassignments, "{action:?}");
                     assert_eq!(members(&self.kafka), before, "copies data");
                 }
                 (kind, Some(id)) => {

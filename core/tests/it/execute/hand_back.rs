@@ -11,7 +11,7 @@ use super::{
 use crate::support::{Dice, quick_or_long};
 
 /// Stops the only application while a broker with the new build leads any of its partitions.
-fn blocking(deployer: &mut Deployer) {
+pub(super) fn blocking(deployer: &mut Deployer) {
     let partitions = &deployer.kafka.topics["t"].partitions;
     let is_blocked = partitions.iter().any(|it| it.leader.is_some_and(|id| deployer.upgraded.contains(&id)));
     deployer.writes = if is_blocked { |_, _| 0 } else { |_, _| 5 };

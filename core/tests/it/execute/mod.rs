@@ -18,6 +18,7 @@ mod plans;
 mod probe;
 mod probed_deploy;
 mod random_runs;
+mod recorded;
 mod recovery;
 mod simulator;
 mod slow_consumers;

@@ -18,7 +18,7 @@ pub(super) fn runs(default: u32) -> u32 {
 }
 
 /// Returns a cluster with heavy-tailed sizes, and a plan that replaces, adds, removes and reorders replicas.
-fn case(dice: &mut Dice, brokers: i32, most_partitions: usize, scale: u64) -> (Kafka, Plan) {
+pub(super) fn case(dice: &mut Dice, brokers: i32, most_partitions: usize, scale: u64) -> (Kafka, Plan) {
     let (mut kafka, mut plan) = (Kafka::new(brokers), Plan::default());
     let ids: Vec<i32> = kafka.nodes.keys().copied().collect();
     for name in ["a", "b", "c", "d"] {
@@ -42,7 +42,7 @@ fn case(dice: &mut Dice, brokers: i32, most_partitions: usize, scale: u64) -> (K
 }
 
 /// Makes the disks tight, and sets throttles that the run has to keep.
-fn mess_up(dice: &mut Dice, kafka: &mut Kafka, plan: &Plan) {
+pub(super) fn mess_up(dice: &mut Dice, kafka: &mut Kafka, plan: &Plan) {
     kafka.is_old = dice.chance(50);
     for id in kafka.nodes.keys().copied().collect::<Vec<_>>() {
         let planned = plan.entries.iter().filter(|entry| entry.replicas.contains(&id));
@@ -57,7 +57,7 @@ fn mess_up(dice: &mut Dice, kafka: &mut Kafka, plan: &Plan) {
     }
 }
 
-fn inject_fault(dice: &mut Dice, kafka: &mut Kafka, plan: &Plan) {
+pub(super) fn inject_fault(dice: &mut Dice, kafka: &mut Kafka, plan: &Plan) {
     let ids: Vec<i32> = kafka.nodes.keys().copied().collect();
     let (broker, name) = (ids[dice.below(ids.len())], ["a", "b", "c", "d"][dice.below(4)]);
     let kind = dice.below(13);

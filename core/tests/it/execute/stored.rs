@@ -111,18 +111,22 @@ fn the_files_of_a_cluster_with_a_published_rule_open_whole() {
 fn resuming(folder: &str, name: &str) -> Deployer {
     let text = stored(folder, name);
     assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text);
-    let mut deployer = Deployer::probing(|_, _, _| (ProbeOutcome::Ok, 5));
-    (deployer.request.tests_features, deployer.request.watches_traffic) = (true, true);
-    // A journal has only a digest of its command, so it gets that of the deployer's.
-    let digest = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap()["build"].to_string();
-    let own = digest(&deployer.decide().journal.unwrap().to_text());
-    deployer.journal = Some(text.replace(&digest(&text), &own));
     let now = match folder {
         V5 => 1_798_840_000,
         V4 => 1_798_700_000,
         V3 => 1_798_600_000,
         _ => 1_798_400_000,
     };
+    resuming_text(&text, now)
+}
+
+pub(super) fn resuming_text(text: &str, now: u64) -> Deployer {
+    let mut deployer = Deployer::probing(|_, _, _| (ProbeOutcome::Ok, 5));
+    (deployer.request.tests_features, deployer.request.watches_traffic) = (true, true);
+    // A journal has only a digest of its command, so it gets that of the deployer's.
+    let digest = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap()["build"].to_string();
+    let own = digest(&deployer.decide().journal.unwrap().to_text());
+    deployer.journal = Some(text.replace(&digest(text), &own));
     deployer.kafka = Kafka { nodes: deployer.kafka.nodes, now, ..cluster(V1, "replicas") };
     deployer.crash();
     deployer
