@@ -4,12 +4,13 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{
+    deployment::{Deployment, Member, MemberState},
     evidence::{coordinators_outside, is_unprobed, probing},
     inventory::Inventory,
-    journal::{DeployJournal, Deployment, Member, MemberState, Stage, VERSION},
     request::DeployRequest,
     result::DeployStep,
-    signs::{doubt, order},
+    signs::{missing_facts, order},
+    state::{Position, Stage, State},
 };
 use crate::{
     analysis::{
@@ -26,26 +27,16 @@ pub(super) fn digest(build: &str) -> String {
     format!("{:016x}", xxh3_64(build.as_bytes()))
 }
 
-pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<DeployStep, Error> {
+/// Returns the first step. `earlier` is the ended deployment that had the same journal, if any.
+pub(super) fn begin(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    earlier: Option<&Deployment>,
+) -> Result<DeployStep, Error> {
     let ruled = observed.labelled(request.rules.as_ref())?;
     ruled.judged(|judge| {
         let mut rollout = order(request, observed.state, judge, Some(request.pod_order.clone()))?;
-        let mut brokers = members(request, judge, &rollout);
-        // The brokers of a failed deployment keep its build, so an undo has to include them.
-        let earlier = request.journal.as_ref().map(|journal| &journal.0);
-        let earlier = earlier.filter(|it| it.cluster_id == request.cluster.cluster_id);
-        let failed = earlier.filter(|it| it.stage == Stage::Failed);
-        let touched = failed.map(|earlier| earlier.ids(|member| member.touched)).unwrap_or_default();
-        for member in &mut brokers {
-            member.touched = touched.binary_search(&member.id).is_ok();
-            member.host = request.hosts.get(&member.id).cloned();
-            if let Some(earlier) =
-                failed.and_then(|it| it.brokers.iter().find(|it| it.id == member.id && it.touched))
-            {
-                member.host = earlier.host.clone().or(member.host.take());
-                member.is_doubted = earlier.is_doubted;
-            }
-        }
+        let brokers = members(request, judge, &rollout);
         let mut findings = core::mem::take(&mut rollout.findings);
         for finding in &mut findings {
             let is_error = match finding.code {
@@ -63,34 +54,7 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
         findings.extend(without_hand_back(observed, judge, &brokers));
         findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut findings);
-        let deployment = Deployment {
-            podstripe_deploy: VERSION,
-            cluster_id: request.cluster.cluster_id.clone(),
-            build: digest(&request.build),
-            stage: Stage::Gate,
-            since: request.now,
-            agreeing: 0,
-            checked: None,
-            promoted: !brokers.iter().any(|member| member.canary),
-            undoing: None,
-            baseline: observed.health(),
-            brokers,
-            soaked: false,
-            calm_since: None,
-            blind_since: None,
-            failing: None,
-            evidence: None,
-            traffic: failed
-                .filter(|earlier| earlier.is_begun())
-                .and_then(|it| Some(it.traffic.clone()?.reused())),
-            history: earlier.and_then(|it| Some(it.history.clone()?.inherited(&touched))),
-            latest: Vec::new(),
-            upcoming: Vec::new(),
-            reordered: earlier.map(|it| it.reordered.clone()).unwrap_or_default(),
-            experiment: None,
-            releasing: None,
-            inventory: Inventory::of(observed.state),
-        };
+        let deployment = new_deployment(request, observed, brokers, earlier);
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);
         let mut message = if canaries.is_empty() {
@@ -113,9 +77,53 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
         let step = DeployStep::checked(message, findings);
         let remaining = deployment.ids(|_| true);
         let probing = probing.filter(|_| step.status == StepStatus::Confirm);
-        let journal = (step.status == StepStatus::Confirm).then_some(DeployJournal(deployment));
+        let journal = (step.status == StepStatus::Confirm).then(|| deployment.into());
         Ok(DeployStep { steps: rollout.steps, remaining, journal, probing, ..step })
     })
+}
+
+fn new_deployment(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    mut brokers: Vec<Member>,
+    earlier: Option<&Deployment>,
+) -> Deployment {
+    // The brokers of a failed deployment keep its build, so an undo has to include them.
+    let earlier = earlier.filter(|it| it.cluster_id == request.cluster.cluster_id);
+    let failed = earlier.filter(|it| it.state.has_failed());
+    let touched = failed.map(|earlier| earlier.ids(|member| member.touched)).unwrap_or_default();
+    for member in &mut brokers {
+        member.touched = touched.binary_search(&member.id).is_ok();
+        member.host = request.hosts.get(&member.id).cloned();
+        if let Some(earlier) =
+            failed.and_then(|it| it.brokers.iter().find(|it| it.id == member.id && it.touched))
+        {
+            member.host = earlier.host.clone().or(member.host.take());
+            member.is_doubted = earlier.is_doubted;
+        }
+    }
+    let is_promoted = !brokers.iter().any(|member| member.canary);
+    Deployment {
+        cluster_id: request.cluster.cluster_id.clone(),
+        build: digest(&request.build),
+        state: State::Deploying { position: Position::new(Stage::Gate, is_promoted), experiment: None },
+        since: request.now,
+        agreeing: 0,
+        checked: None,
+        baseline: observed.health(),
+        brokers,
+        soaked: false,
+        calm_since: None,
+        evidence: None,
+        traffic: failed
+            .filter(|earlier| earlier.is_begun())
+            .and_then(|it| Some(it.traffic.clone()?.reused())),
+        history: earlier.and_then(|it| Some(it.history.clone()?.inherited(&touched))),
+        latest: Vec::new(),
+        upcoming: Vec::new(),
+        reordered: earlier.map(|it| it.reordered.clone()).unwrap_or_default(),
+        inventory: Inventory::of(observed.state),
+    }
 }
 
 fn members(request: &DeployRequest, judge: &Judge<'_>, rollout: &Rollout) -> Vec<Member> {
@@ -145,9 +153,9 @@ fn risks(
     for name in request.pod_order.iter().filter(|name| !pods.iter().any(|pod| pod.name == Some(name))) {
         add(FindingCode::UnknownPod, Severity::Error, unknown_name("pod", name, &pods));
     }
-    if let Some(doubt) = doubt(request, observed) {
+    if let Some(missing) = missing_facts(request, observed) {
         let message = format!(
-            "{doubt}, so no restart is known to be safe; check the brokers and this user's permissions"
+            "{missing}, so no restart is known to be safe; check the brokers and this user's permissions"
         );
         add(FindingCode::PartialView, Severity::Error, message);
     }

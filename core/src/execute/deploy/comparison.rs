@@ -3,8 +3,9 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    journal::{Deployment, Member, MemberState},
+    deployment::{Deployment, Member, MemberState},
     request::DeployRequest,
+    signs::not_in_sync,
     trust::{Trust, Trusts},
     turn::Turn,
 };
@@ -14,7 +15,7 @@ use crate::{
     error::{listed, named},
     execute::{
         InspectionWork,
-        inspection::{report::Hold, restart::Restart},
+        inspection::{history::History, report::Hold, restart::Restart},
         observed::Observed,
     },
     state::Leader,
@@ -22,6 +23,22 @@ use crate::{
 };
 
 impl Deployment {
+    /// Takes what the driver has read from the brokers.
+    pub(super) fn take_inspections(&mut self, request: &DeployRequest, observed: Option<&Observed<'_>>) {
+        if request.inspects_brokers {
+            let deployed = self.ids(Member::has_new_build);
+            let history = self.history.get_or_insert_with(|| History::after(&deployed));
+            history.accept(&request.accept_changes);
+            if let Some(observed) = observed {
+                history.take(&request.inspections, observed);
+            }
+        } else if self.reordered.is_empty() {
+            // A driver that does not inspect may take over, unless it would have to restore a replica order.
+            self.history = None;
+            self.state.replace_experiment(None);
+        }
+    }
+
     /// Notes that the commands of these brokers have started.
     pub(super) fn note_started(&mut self, ids: &[BrokerId]) {
         let Some(history) = &mut self.history else { return };
@@ -68,6 +85,22 @@ impl Deployment {
         }
     }
 
+    /// Has the suspect brokers compared once more, because the user may have repaired them by hand. They stay at the end
+    /// of their lists only if they still endanger data.
+    pub(super) fn note_cancelled(&mut self, observed: Option<&Observed<'_>>, now: u64) {
+        let (Some(history), Some(observed)) = (&mut self.history, observed) else { return };
+        let with_losses = history.brokers_with_losses();
+        for member in &mut self.brokers {
+            let id = member.id;
+            let is_suspect =
+                history.is_unchecked(id) || history.is_endangering(id) || with_losses.contains(&id);
+            if is_suspect && not_in_sync(&[id], observed, u64::MAX).is_none() {
+                history.set_restart(id, Restart::Due { since: now });
+            }
+            member.is_doubted = false;
+        }
+    }
+
     /// Returns the matching brokers that have not been compared since their restart.
     pub(super) fn unchecked(&self, matches: impl Fn(&Member) -> bool) -> Vec<BrokerId> {
         self.ids(|it| matches(it) && self.history.as_ref().is_some_and(|history| history.is_unchecked(it.id)))
@@ -76,8 +109,10 @@ impl Deployment {
     /// Returns the reasons to hold. A broker that is still to be restarted holds nothing, because that may cure it.
     pub(super) fn holds(&self) -> Vec<Hold> {
         let deployed = self.ids(|member| member.touched && !member.is_pending());
-        let history = self.history.as_ref().filter(|_| self.undoing.is_none());
-        history.map(|it| it.holds(|id| deployed.contains(&id))).unwrap_or_default()
+        match &self.history {
+            Some(history) if self.state.undo().is_none() => history.holds(|id| deployed.contains(&id)),
+            _ => Vec::new(),
+        }
     }
 
     /// Returns what the driver must read next.
@@ -130,7 +165,7 @@ impl Turn<'_, '_> {
     /// Explains why these brokers may not restart yet, if they may not.
     pub(super) fn unprepared(&mut self, ids: &[BrokerId]) -> Option<String> {
         let history = self.deployment.history.as_ref()?;
-        if self.deployment.undoing.is_none() && !ids.iter().all(|id| history.knows(*id, self.request.now)) {
+        if !self.deployment.state.is_undoing() && !ids.iter().all(|id| history.knows(*id, self.request.now)) {
             self.deployment.upcoming = ids.into();
             return Some(format!("reading the configs and replicas of {} before the restart", named(ids)));
         }
@@ -141,13 +176,13 @@ impl Turn<'_, '_> {
             if !ids.contains(&leader) || is_lost(leader) {
                 return None;
             }
-            let heirs: Vec<BrokerId> = in_sync(now).iter().copied().filter(|id| !ids.contains(id)).collect();
-            (!heirs.is_empty() && heirs.iter().all(|id| is_lost(*id))).then(|| {
+            let successors: Vec<BrokerId> = in_sync(now).iter().copied().filter(|id| !ids.contains(id)).collect();
+            (!successors.is_empty() && successors.iter().all(|id| is_lost(*id))).then(|| {
                 format!(
                     "restarting broker {leader} would give {}-{} to {}, which has lost records; rebuild that replica first",
                     brief(&topic.name),
                     now.partition,
-                    named(&heirs)
+                    named(&successors)
                 )
             })
         })

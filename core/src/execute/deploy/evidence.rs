@@ -8,8 +8,8 @@ use alloc::{
 };
 
 use super::{
+    deployment::{Deployment, Member},
     experiment::experiment,
-    journal::{Deployment, Member},
     request::DeployRequest,
     trust::Trusts,
     turn::Turn,
@@ -44,7 +44,7 @@ pub(super) fn probing(
     let pods: BTreeMap<BrokerId, Option<&str>> =
         deployment.brokers.iter().map(|member| (member.id, member.pod.as_deref())).collect_by_insertion();
     let group_of = |id| (pods.get(&id).copied().flatten(), false);
-    if !request.has_probe || deployment.undoing.is_some() {
+    if !request.has_probe || deployment.state.is_undoing() {
         return None;
     }
     let mut work = ProbeWork::new(&request.cluster, observed, &request.thresholds, group_of, |id| {
@@ -62,7 +62,7 @@ pub(super) fn probing(
 }
 
 const fn is_watching(request: &DeployRequest, deployment: &Deployment) -> bool {
-    request.watches_traffic && deployment.undoing.is_none()
+    request.watches_traffic && !deployment.state.is_undoing()
 }
 
 /// Returns the offsets to read, or `None` if the driver should read none.
@@ -108,7 +108,7 @@ pub(super) fn assess(
     // The evidence that the promotion needs can come only while the brokers lead.
     let trusts = Trusts::new(deployment);
     let is_leading =
-        deployment.experiment.is_none() && new.clone().all(|it| trusts.of_broker(it.id).may_lead());
+        deployment.state.experiment().is_none() && new.clone().all(|it| trusts.of_broker(it.id).may_lead());
     let builds = Builds {
         new: new.map(|member| (member.id, member.serving_since.map_or(u64::MAX, millis))).collect(),
         old: Some(deployment.ids(|it| !it.touched && observed.is_live(it.id)).into_iter().collect()),
@@ -117,7 +117,7 @@ pub(super) fn assess(
             since => millis(since.unwrap_or(0).saturating_add(1)),
         },
         phase: match deployment.must_soak() && !deployment.is_restarting() && is_leading {
-            _ if deployment.promoted => Phase::Promoted,
+            _ if deployment.state.is_promoted() => Phase::Promoted,
             true => Phase::Soak,
             false => Phase::Pod,
         },
@@ -137,7 +137,7 @@ pub(super) fn assess(
         memory.traffic.take(&request.offsets, &mut deployment.traffic, trial, is_late);
         verdict.add_traffic(trial.traffic(memory, deployment.traffic.as_ref()));
     }
-    if deployment.history.is_some() && deployment.failing.is_none() {
+    if deployment.history.is_some() && deployment.state.failure().is_none() {
         experiment(deployment, request, &mut verdict);
     }
     verdict.add_holds(&deployment.holds());
@@ -193,7 +193,7 @@ fn counted(request: &DeployRequest, builds: &Builds, work: &ProbeWork) -> Vec<Pr
 /// Latency is awaited in the canary pod only. After that, a restart does not wait for a warm-up.
 pub(super) fn missing_evidence<'t>(turn: &Turn<'t, '_>) -> Option<&'t ProbedBroker> {
     let is_enough = |it: &ProbedBroker| {
-        it.status == ProbeStatus::Good || turn.deployment.promoted && it.reason.is_serving()
+        it.status == ProbeStatus::Good || turn.deployment.state.is_promoted() && it.reason.is_serving()
     };
     turn.evidence?.brokers.iter().find(|broker| !is_enough(broker))
 }
@@ -266,7 +266,7 @@ pub(super) fn coordinators_outside(work: &ProbeWork, canaries: &[BrokerId]) -> O
 /// After the canary pod, returns the first of these brokers that would be a kind of coordinator that has not been tested.
 /// It restarts alone.
 pub(super) fn untested_coordinator(turn: &Turn<'_, '_>, ids: &[BrokerId]) -> Option<BrokerId> {
-    let features = &turn.probing.filter(|_| turn.deployment.promoted)?.features;
+    let features = &turn.probing.filter(|_| turn.deployment.state.is_promoted())?.features;
     let untested = lacks_coordinators(features, &turn.deployment.ids(Member::has_new_build));
     let mut targets = features.iter().filter(|target| ids.contains(&target.broker));
     Some(targets.find(|it| it.coordinates().into_iter().zip(untested).any(|(is, lacks)| is && lacks))?.broker)

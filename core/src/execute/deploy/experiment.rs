@@ -12,9 +12,10 @@
 use alloc::{format, vec::Vec};
 
 use super::{
+    deployment::Deployment,
     handed_back::Experiment,
-    journal::{Deployment, Stage},
     request::DeployRequest,
+    state::{Position, Stage},
     trust::suspects,
 };
 use crate::execute::{
@@ -42,7 +43,8 @@ fn is_affected(subject: &TrafficProblem, baseline: &Measured, evidence: &ProbeVe
 
 /// Starts, advances or ends the experiment, and adds its result to the verdict.
 pub(super) fn experiment(deployment: &mut Deployment, request: &DeployRequest, evidence: &mut ProbeVerdict) {
-    let (stored, now) = (deployment.experiment.take(), request.now);
+    let stored = deployment.state.replace_experiment(None);
+    let now = request.now;
     let Some(baseline) = &deployment.traffic else { return };
     let mut it = stored.unwrap_or(Experiment {
         brokers: Vec::new(),
@@ -94,12 +96,15 @@ pub(super) fn experiment(deployment: &mut Deployment, request: &DeployRequest, e
             evidence.keep_holding(waiting);
         } else if it.has_moved {
             it.leading_since = Some(now);
-            if matches!(deployment.stage, Stage::Settle | Stage::Soak) {
-                deployment.enter(deployment.stage, now);
+            // The time without leaders says nothing about the build, so a pause or a soak starts again.
+            if deployment.state.stage() == Some(Stage::Settle)
+                || deployment.state.position() == Some(Position::Soak)
+            {
+                deployment.reset_stage(now);
             }
         } else {
             return;
         }
     }
-    deployment.experiment = Some(it);
+    deployment.state.replace_experiment(Some(it));
 }

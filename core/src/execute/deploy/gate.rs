@@ -3,17 +3,17 @@
 use alloc::{format, vec::Vec};
 
 use super::{
+    deployment::{Deployment, Member, MemberState},
     evidence::{hold, missing_baseline, untested_coordinator},
-    journal::{Deployment, Member, MemberState, Stage},
-    result::DeployStep,
-    signs::{choose_witnesses, doubt, doubt_about_replicas, order, record_epochs},
-    turn::{Outcome, Turn, running, wait},
+    signs::{choose_witnesses, missing_facts, missing_replica_facts, order, record_epochs},
+    transitions::Event,
+    turn::{Outcome, Turn, await_promotion, running, wait},
 };
 use crate::{
     analysis::{Finding, FindingCode},
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, listed, named},
-    execute::{ActionKind, StepStatus},
+    execute::ActionKind,
     planning::ruled_cluster::RuledCluster,
 };
 
@@ -22,30 +22,22 @@ const UNDO_PATIENCE_SECONDS: u64 = 30;
 
 impl Turn<'_, '_> {
     pub(super) fn gate(&mut self) -> Result<Outcome, Error> {
-        let (request, observed) = (self.request, self.observed);
-        let is_undoing = self.deployment.undoing.is_some();
+        let is_undoing = self.deployment.state.is_undoing();
         if let Some(failure) = self.dropouts() {
             return Ok(Outcome::Fail(failure));
         }
-        if request.canary_only && !is_undoing && self.deployment.promoted && self.deployment.next().is_some()
-        {
-            let message = "the deployment is already past the canary pod";
-            return Ok(Outcome::Report(DeployStep {
-                awaits_promotion: true,
-                ..DeployStep::new(StepStatus::Confirm, message)
-            }));
+        let is_promoted = !is_undoing && self.deployment.state.is_promoted();
+        if self.request.canary_only && is_promoted && self.deployment.next().is_some() {
+            return Ok(await_promotion("the deployment is already past the canary pod".into()));
         }
-        // The first gate also waits for the baseline.
-        let measuring = if request.watches_traffic { request.thresholds.baseline_seconds } else { 0 };
-        let limit = self.probe_deadline() + u64::from(measuring);
+        // A restart moves leaders too, so the pending changes of leadership come first.
         if self.is_leadership_pending(&[]) {
             let doing =
                 if is_undoing { "handing leadership to the old build" } else { "restoring the leaders" };
-            return Ok(if self.elapsed() < limit {
-                running(doing.into(), Vec::new())
-            } else {
-                wait(doing, limit, limit)
-            });
+            if self.elapsed() < self.gate_deadline() {
+                return Ok(running(doing.into(), Vec::new()));
+            }
+            return Ok(wait(doing, self.elapsed(), self.gate_deadline()));
         }
         let down = self.stopped_by_the_build();
         if !down.is_empty() {
@@ -53,63 +45,95 @@ impl Turn<'_, '_> {
         }
         // The soak counts only while the canary brokers lead.
         if self.deployment.must_soak()
-            && self.comparison_hold().or_else(|| self.missing_comparison()).is_none()
+            && self.comparison_hold().is_none()
+            && self.missing_comparison().is_none()
         {
-            self.deployment.baseline =
-                observed.health_of(&self.deployment.inventory.original(observed.state));
-            return Ok(Outcome::Enter(Stage::Soak));
+            self.record_health();
+            return Ok(Outcome::Advance(Event::CanaryDeployed));
         }
-        let is_patient = !is_undoing || self.elapsed() < UNDO_PATIENCE_SECONDS.min(request.deadline());
-        let reason = hold(self).or_else(|| self.unfinished_test().filter(|_| is_patient));
-        if let Some(reason) = reason {
+        if self.waits_for_evidence()
+            && let Some(reason) = hold(self).or_else(|| self.unfinished_test())
+        {
             return Ok(wait(&reason, self.elapsed(), self.probe_deadline()));
         }
-        let Some(next) = self.deployment.next() else {
-            return Ok(Outcome::Enter(if is_undoing { Stage::Undone } else { Stage::Done }));
-        };
-        let doubt = if is_undoing {
-            doubt_about_replicas(request, observed).filter(|_| is_patient)
-        } else {
-            doubt(request, observed)
-        };
-        if let Some(doubt) = doubt {
-            return Ok(self.wait(&doubt));
+        let Some(next) = self.deployment.next() else { return Ok(Outcome::Advance(Event::NoBrokerLeft)) };
+        if let Some(waiting) = self.obstacle(next)? {
+            return Ok(waiting);
+        }
+        self.start_safe_brokers(&self.deployment.ids(|member| member.is_pending() && member.pod == next.pod))
+    }
+
+    /// Returns the time limit of a wait that may include measuring the traffic's baseline.
+    fn gate_deadline(&self) -> u64 {
+        let measuring =
+            if self.request.watches_traffic { self.request.thresholds.baseline_seconds } else { 0 };
+        self.probe_deadline() + u64::from(measuring)
+    }
+
+    /// Returns whether missing evidence delays the next restart. It delays an undo only briefly.
+    fn waits_for_evidence(&self) -> bool {
+        !self.deployment.state.is_undoing()
+            || self.elapsed() < UNDO_PATIENCE_SECONDS.min(self.request.deadline())
+    }
+
+    /// Returns a wait if too little is known for another restart, or if the build would reach too many partitions.
+    fn obstacle(&self, next: &Member) -> Result<Option<Outcome>, Error> {
+        if !self.waits_for_evidence() {
+            return Ok(None);
+        }
+        if self.deployment.state.is_undoing() {
+            return Ok(missing_replica_facts(self.request, self.observed).map(|reason| self.wait(&reason)));
+        }
+        if let Some(reason) = missing_facts(self.request, self.observed) {
+            return Ok(Some(self.wait(&reason)));
         }
         if let Some(reason) = missing_baseline(self) {
-            return Ok(wait(&reason, self.elapsed(), limit));
+            return Ok(Some(wait(&reason, self.elapsed(), self.gate_deadline())));
         }
         if next.canary
-            && !is_undoing
-            && request.max_exposure_percent.is_some()
+            && self.request.max_exposure_percent.is_some()
             && let Some(finding) = self.exposure()?.filter(|it| it.code == FindingCode::ExposureTooHigh)
         {
-            return Ok(
-                self.wait(&format!("{}; interrupt the deployment, run isolate, and resume", finding.message))
-            );
+            let reason = format!("{}; interrupt the deployment, run isolate, and resume", finding.message);
+            return Ok(Some(self.wait(&reason)));
         }
-        let wave = self.deployment.ids(|member| member.is_pending() && member.pod == next.pod);
+        Ok(None)
+    }
+
+    /// Starts the first of these brokers that [`rollout`](crate::api::rollout()) finds safe to restart now, or waits.
+    fn start_safe_brokers(&mut self, candidates: &[BrokerId]) -> Result<Outcome, Error> {
+        // The pods are those of the journal, so that an undo needs no rule.
         let pod_of = |id| self.deployment.brokers.iter().find(|member| member.id == id)?.pod.clone();
         let brokers =
-            observed.brokers.iter().map(|broker| Broker { pod: pod_of(broker.id), ..broker.clone() });
-        let state = self.deployment.inventory.protected(observed.state);
+            self.observed.brokers.iter().map(|broker| Broker { pod: pod_of(broker.id), ..broker.clone() });
+        let state = self.deployment.inventory.protected(self.observed.state);
         let rollout = RuledCluster::new(Cluster::new(brokers.collect())?)
-            .judged(|judge| order(request, &state, judge, None))?;
-        let in_wave =
-            |ids: &[BrokerId]| ids.iter().copied().filter(|id| wave.contains(id)).collect::<Vec<_>>();
-        if let Some(ids) = rollout.steps.iter().map(|step| in_wave(&step.brokers)).find(|ids| !ids.is_empty())
-        {
-            let ids = untested_coordinator(self, &ids).map_or(ids, |id| [id].into());
+            .judged(|judge| order(self.request, &state, judge, None))?;
+        let includes_candidate = |ids: &[BrokerId]| ids.iter().any(|id| candidates.contains(id));
+        if let Some(step) = rollout.steps.iter().find(|step| includes_candidate(&step.brokers)) {
+            let mut ids = step.brokers.clone();
+            ids.retain(|id| candidates.contains(id));
+            if let Some(id) = untested_coordinator(self, &ids) {
+                ids = [id].into();
+            }
             return Ok(match self.unprepared(&ids) {
-                Some(reason) => wait(&reason, self.elapsed(), limit),
+                Some(reason) => wait(&reason, self.elapsed(), self.gate_deadline()),
                 None => self.start(&ids),
             });
         }
-        let blocking =
-            rollout.findings.iter().find(|finding| finding.brokers.iter().any(|id| wave.contains(id)));
+        let blocking = rollout.findings.iter().find(|finding| includes_candidate(&finding.brokers));
         Ok(match blocking.or(rollout.findings.first()) {
-            Some(finding) if wave.iter().any(|id| observed.is_live(*id)) => self.wait(&finding.message),
-            _ => self.wait(&format!("{} went down before its turn", named(&wave))),
+            Some(finding) if candidates.iter().any(|id| self.observed.is_live(*id)) => {
+                self.wait(&finding.message)
+            }
+            _ => self.wait(&format!("{} went down before its turn", named(candidates))),
         })
+    }
+
+    /// Records the health that the next restart or the soak is compared with.
+    fn record_health(&mut self) {
+        let original = self.deployment.inventory.original(self.observed.state);
+        self.deployment.baseline = self.observed.health_of(&original);
     }
 
     /// Returns the worst finding about what the build can reach now. New topics may have broken the isolation.
@@ -129,9 +153,10 @@ impl Turn<'_, '_> {
     }
 
     pub(super) fn start(&mut self, ids: &[BrokerId]) -> Outcome {
-        let (observed, deployment) = (self.observed, &mut *self.deployment);
+        self.record_health();
+        let observed = self.observed;
+        let deployment = &mut *self.deployment;
         choose_witnesses(deployment, observed, |member| ids.contains(&member.id));
-        deployment.baseline = observed.health_of(&deployment.inventory.original(observed.state));
         let mut outcome = start(deployment, ids, self.request.now, |member| !observed.is_live(member.id));
         let exposed = deployment.inventory.exposed_by(ids, observed.state);
         if let (Outcome::Report(step), false) = (&mut outcome, exposed.is_empty()) {
@@ -151,7 +176,7 @@ pub(super) fn start(
     now: u64,
     is_down: impl Fn(&Member) -> bool,
 ) -> Outcome {
-    let (kind, verb) = match deployment.undoing {
+    let (kind, verb) = match deployment.state.undo() {
         None => (ActionKind::Restart, "deploying to"),
         Some(_) => (ActionKind::Undo, "undoing"),
     };
@@ -162,6 +187,6 @@ pub(super) fn start(
         actions.push(member.command(kind));
     }
     deployment.note_started(ids);
-    deployment.enter(Stage::Restart, now);
+    deployment.advance(Event::CommandsStarted, now);
     running(format!("{verb} {}", named(ids)), actions)
 }

@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeSet, format, vec::Vec};
 
 use super::{
-    journal::Deployment,
+    deployment::Deployment,
     leadership::Leadership,
     result::{DeployStep, HandBack},
     signs::choose_witnesses,
@@ -95,21 +95,19 @@ pub(super) fn with_leadership(
     step
 }
 
-/// Keeps the brokers that may have a failed build from leading.
-pub(super) fn doubt(deployment: &mut Deployment) {
+/// Keeps the brokers that may have a failed build from leading, and ends the experiment.
+pub(super) fn distrust_failed_build(deployment: &mut Deployment) {
+    let experiment = deployment.state.replace_experiment(None);
+    // A driver that does not inspect brokers does not reorder replicas either.
+    if deployment.history.is_none() {
+        return;
+    }
     let rows = deployment.evidence.iter().flat_map(|verdict| &verdict.brokers);
     let bad: Vec<BrokerId> = rows.filter(|it| it.status == ProbeStatus::Bad).map(|it| it.broker).collect();
     deployment.note_stopped();
     let ids = suspects(deployment, &bad);
-    for member in deployment.brokers.iter_mut().filter(|_| deployment.history.is_some()) {
-        let is_tested = deployment.experiment.as_ref().is_some_and(|it| it.doubts(member.id));
-        member.is_doubted |= is_tested || ids.contains(&member.id);
+    for member in &mut deployment.brokers {
+        member.is_doubted |=
+            ids.contains(&member.id) || experiment.as_ref().is_some_and(|it| it.doubts(member.id));
     }
-    deployment.experiment = None;
-}
-
-/// Doubts a failed build, and returns whether some partition can still be taken from it.
-pub(super) fn must_hand_back(deployment: &mut Deployment, observed: Option<&Observed<'_>>) -> bool {
-    doubt(deployment);
-    observed.is_some_and(|it| Leadership::new(deployment, it, &[]).is_handing_back())
 }

@@ -13,8 +13,8 @@
 use alloc::vec::Vec;
 
 use super::{
+    deployment::Deployment,
     handed_back::{MAX_TRIES, Reorder},
-    journal::Deployment,
     trust::{Trust, Trusts},
 };
 use crate::{

@@ -1,13 +1,7 @@
 //! Restarts brokers with a new build, canary pod first.
 //!
-//! ```text
-//! gate ──> restart ──> verify ──> elect ──┬─> settle ──> gate               between restarts, and after the last
-//!                                         └─> soak ──> approval ──> gate    after the last canary broker
-//! ```
-//!
-//! The gate asks [`rollout`](crate::api::rollout()) on fresh state which brokers may restart. After a failure, the
-//! gate, the restart and the election run the undo command on the brokers that have the new build. If the build has made
-//! the cluster unreadable, `blind` takes their place until it can be read again.
+//! Start with `transitions`, which has the tables of states and events. `step` applies the operator's intent, and then
+//! runs the stages in `gate`, `restart` and `watch`. While the cluster cannot be read, `unreadable` takes their place.
 //!
 //! A restart counts only if a snapshot shows it: the broker is down, it has lost the leadership of a partition that it
 //! led as the preferred leader, or that partition's leader epoch shows that it lost and regained it.
@@ -16,8 +10,8 @@
 //! self, the `experiment` and a failure. In every step, `leadership` returns the actions that make the cluster follow.
 
 mod begin;
-mod blind;
 mod comparison;
+mod deployment;
 mod evidence;
 mod experiment;
 mod gate;
@@ -26,12 +20,15 @@ mod handed_back;
 mod inventory;
 pub(super) mod journal;
 mod leadership;
-mod release;
 pub(super) mod request;
 mod restart;
+mod restore;
 pub(super) mod result;
 mod signs;
+mod state;
 pub(super) mod step;
+mod transitions;
 mod trust;
 mod turn;
+mod unreadable;
 mod watch;

@@ -4,11 +4,12 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     comparison::has_returned,
-    journal::{Deployment, Member, MemberState, Stage},
+    deployment::{Deployment, Member, MemberState},
     leadership::forget_restored,
     request::DeployRequest,
     result::DeployStep,
-    signs::{choose_witnesses, doubt, has_dropped_out, not_in_sync},
+    signs::{choose_witnesses, has_dropped_out, missing_facts, not_in_sync},
+    transitions::Event,
     turn::{ELECTING, Outcome, Turn, running},
 };
 use crate::{
@@ -46,16 +47,11 @@ pub(super) fn poll_commands(deployment: &mut Deployment, request: &DeployRequest
     }
 }
 
-/// Returns whether the exit of a broker's command has not been seen.
-const fn is_unfinished(member: &Member) -> bool {
-    matches!(member.state, MemberState::Restarting { exited: false, .. })
-}
-
 impl Turn<'_, '_> {
     /// Waits until the commands have succeeded, and their brokers have restarted and are back in sync.
     pub(super) fn restart(&mut self) -> Outcome {
         let (request, observed) = (self.request, self.observed);
-        let is_undoing = self.deployment.undoing.is_some();
+        let is_undoing = self.deployment.state.is_undoing();
         for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
             let has_dropped_out = has_dropped_out(member, request, observed)
                 || member.witness.is_none() && has_returned(request, member.id);
@@ -74,7 +70,7 @@ impl Turn<'_, '_> {
                     return self.start(&down);
                 }
                 let pending = self.not_back(&ids);
-                if pending.is_some() && self.deployment.brokers.iter().any(is_unfinished) {
+                if pending.is_some() && self.deployment.brokers.iter().any(Member::awaits_exit) {
                     return self.await_interrupted();
                 }
                 pending
@@ -90,9 +86,9 @@ impl Turn<'_, '_> {
             None if self.deployment.agreeing < 2 => {
                 running(format!("{} restarted and caught up", named(&ids)), Vec::new())
             }
-            None if request.has_verify && !is_undoing => Outcome::Enter(Stage::Verify),
+            None if request.has_verify && !is_undoing => Outcome::Advance(Event::VerifyDue),
             // An interrupted command may have restarted its broker without installing anything.
-            None if self.deployment.brokers.iter().any(is_unfinished) => self.elect_and_repeat(),
+            None if self.deployment.brokers.iter().any(Member::awaits_exit) => self.elect_and_repeat(),
             None => self.confirm(),
         }
     }
@@ -108,8 +104,8 @@ impl Turn<'_, '_> {
             match ids.iter().find(|id| self.request.unreachable.contains(id)) {
                 Some(id) => Some(format!("broker {id} is in the cluster, but does not answer")),
                 // The brokers that are still to be undone may be the cause.
-                None if self.deployment.undoing.is_some() && self.deployment.next().is_some() => None,
-                None => doubt(self.request, self.observed),
+                None if self.deployment.state.is_undoing() && self.deployment.next().is_some() => None,
+                None => missing_facts(self.request, self.observed),
             }
         })
     }
@@ -121,7 +117,7 @@ impl Turn<'_, '_> {
         }
         let message = format!(
             "the interrupted command may still restart {}; it is repeated after the deadline, or now if you retry",
-            named(&self.deployment.ids(is_unfinished))
+            named(&self.deployment.ids(Member::awaits_exit))
         );
         Outcome::Report(DeployStep::new(StepStatus::Waiting, message))
     }
@@ -131,7 +127,7 @@ impl Turn<'_, '_> {
         for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
             member.state = MemberState::Pending;
         }
-        Outcome::Enter(Stage::Gate)
+        Outcome::Advance(Event::RepeatDue)
     }
 
     /// Repeats the command for brokers that are back. Unless they lead a partition, their next restart could be missed.
@@ -145,19 +141,19 @@ impl Turn<'_, '_> {
     }
 
     fn confirm(&mut self) -> Outcome {
-        let is_deploying = self.deployment.undoing.is_none();
+        let is_deploying = !self.deployment.state.is_undoing();
         for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
             (member.state, member.confirmed) =
                 (MemberState::Restarting { exited: true, seen: true }, is_deploying);
         }
-        Outcome::Enter(Stage::Elect)
+        Outcome::Advance(Event::BuildConfirmed)
     }
 
     /// Runs the user's command that confirms the build of each restarted broker.
     pub(super) fn verify(&mut self) -> Outcome {
         let request = self.request;
         if !request.has_verify {
-            return Outcome::Enter(Stage::Restart);
+            return Outcome::Advance(Event::VerifyDropped);
         }
         let ids = self.deployment.ids(Member::is_restarting);
         let what = format!("verifying the build of {}", named(&ids));
@@ -170,7 +166,7 @@ impl Turn<'_, '_> {
         let Some(codes) = codes.collect::<Option<Vec<_>>>() else { return self.work(what, Vec::new()) };
         match codes.iter().find(|(_, code)| *code != 0) {
             None => self.confirm(),
-            Some(_) if self.deployment.brokers.iter().any(is_unfinished) => self.elect_and_repeat(),
+            Some(_) if self.deployment.brokers.iter().any(Member::awaits_exit) => self.elect_and_repeat(),
             Some((id, code)) => Outcome::Fail(format!(
                 "broker {id} may not run the new build: the verify command exited with {code}"
             )),
@@ -198,13 +194,13 @@ impl Turn<'_, '_> {
                 None => self.work(ELECTING.into(), Vec::new()),
             };
         }
-        let is_undoing = self.deployment.undoing.is_some();
+        let is_undoing = self.deployment.state.is_undoing();
         forget_restored(self.deployment, self.observed);
         choose_witnesses(self.deployment, self.observed, Member::is_restarting);
         for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
             (member.state, member.touched) = (MemberState::Finished, !is_undoing);
         }
         self.deployment.calm_since = Some(self.request.now);
-        Outcome::Enter(if is_undoing { Stage::Gate } else { Stage::Settle })
+        Outcome::Advance(Event::LeadersElected)
     }
 }

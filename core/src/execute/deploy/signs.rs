@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
-    journal::{Deployment, Member, MemberState},
+    deployment::{Deployment, Member, MemberState},
     request::DeployRequest,
 };
 use crate::{
@@ -18,12 +18,12 @@ use crate::{
 const SILENT_SECONDS: u64 = 60;
 
 /// Explains why the snapshot cannot show that a restart is safe, if it cannot.
-pub(super) fn doubt(request: &DeployRequest, observed: &Observed<'_>) -> Option<String> {
-    observed.lacks(&[Fact::Brokers]).or_else(|| doubt_about_replicas(request, observed))
+pub(super) fn missing_facts(request: &DeployRequest, observed: &Observed<'_>) -> Option<String> {
+    observed.lacks(&[Fact::Brokers]).or_else(|| missing_replica_facts(request, observed))
 }
 
-/// Like [`doubt`], but accepts that single brokers do not answer.
-pub(super) fn doubt_about_replicas(request: &DeployRequest, observed: &Observed<'_>) -> Option<String> {
+/// Like [`missing_facts`], but accepts that single brokers do not answer.
+pub(super) fn missing_replica_facts(request: &DeployRequest, observed: &Observed<'_>) -> Option<String> {
     let facts = [Fact::Topics, Fact::HiddenTopics, Fact::Configs, Fact::Reassignments];
     let lacks_quorum = request.cluster.quorum.is_none() && request.voters.is_none();
     observed.lacks(&facts).or_else(|| lacks_quorum.then(|| "cannot read the controller quorum".into()))

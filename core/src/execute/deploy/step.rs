@@ -1,30 +1,32 @@
-//! One step of a deployment: resume the journal, and run stages until one has something to report.
+//! One step of a deployment: apply the operator's intent, and run stages until one has something to report.
 
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
     begin::{begin, digest},
-    blind::{undo_blindly, unreadable, unreliable},
+    deployment::{Deployment, Member, MemberState},
     evidence::{assess, probing, watching},
-    hand_back::{doubt, hand_back, must_hand_back, with_leadership},
+    hand_back::{distrust_failed_build, hand_back, with_leadership},
     handed_back::Reorder,
-    journal::{DeployJournal, Deployment, Member, MemberState, Stage, Undoing},
     leadership::{Leadership, forget_restored},
-    release::{begin_release, release},
     request::DeployRequest,
+    restore::restore_order,
     result::DeployStep,
     signs::{record_epochs, silence},
+    state::{Position, Stage, State, UndoCause},
+    transitions::{Event, Intent},
     turn::{ELECTING, Outcome, Turn, running},
+    unreadable::{unreliable, why_unreadable, without_cluster},
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity},
     error::{Error, count_of, named},
-    execute::{
-        ProbeMemory, ProbeStatus, ProbeVerdict, ProbeWork, StepStatus, inspection::history::History,
-        observed::Observed, probe::memory::Memory,
-    },
+    execute::{ProbeMemory, ProbeStatus, StepStatus, observed::Observed, probe::memory::Memory},
     state::{ids_where, missing},
 };
+
+/// The cluster, or why it cannot be read.
+type View<'a> = Result<Observed<'a>, String>;
 
 /// Returns the next actions of a deployment, or the reason to wait or stop.
 ///
@@ -34,301 +36,268 @@ use crate::{
 /// # Errors
 /// Returns `INVALID_REQUEST` if the snapshot has no ISR, or no brokers and no reason for that; `CONFLICTING_POD_RULES`.
 pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
+    let stored = request.journal.as_ref().map(Deployment::from);
+    let intent = Intent::of(request, stored.as_ref().map(|it| &it.state));
+    if intent == Intent::Cancel && stored.is_none() {
+        return Ok(cancel_without_journal(request));
+    }
     let cluster = request.cluster.without_probe_topic();
-    let (cancels, retries) = (request.first && request.cancel, request.first && request.retry);
-    let stored = request.journal.as_ref().map(|journal| &journal.0);
-    let is_releasing = !request.first && stored.is_some_and(|it| it.releasing.is_some());
-    let is_open =
-        |it: &&Deployment| !it.has_ended() || cancels || is_releasing || retries && it.stage == Stage::Failed;
-    let Some(stored) = stored.filter(is_open) else {
-        return if !cancels {
-            match unreadable(&cluster) {
-                Some(why) => Ok(DeployStep::new(StepStatus::Stopped, why)),
-                None => begin(request, &Observed::new(&cluster)?),
-            }
-        } else if request.has_undo {
-            let message = "nothing was undone: without the journal, it is unknown which brokers have the new build; \
-                           give the journal, or deploy the old build, without the probe if that fails";
-            Ok(DeployStep::new(StepStatus::Stopped, message))
-        } else {
-            let message = "this journal has no deployment to cancel; one that was started elsewhere needs its own journal";
-            Ok(DeployStep::new(StepStatus::Cancelled, message))
-        };
-    };
-    let view = match unreadable(&cluster) {
+    let view = match why_unreadable(&cluster) {
         Some(why) => Err(why),
         None => Ok(Observed::new(&cluster)?),
     };
+    match (stored, &view) {
+        (Some(deployment), _) if intent != Intent::Start => proceed(deployment, intent, request, &view),
+        (earlier, Ok(observed)) => begin(request, observed, earlier.as_ref()),
+        (_, Err(why)) => Ok(DeployStep::new(StepStatus::Stopped, why)),
+    }
+}
+
+fn cancel_without_journal(request: &DeployRequest) -> DeployStep {
+    if request.has_undo {
+        let message = "nothing was undone: without the journal, it is unknown which brokers have the new build; \
+                       give the journal, or deploy the old build, without the probe if that fails";
+        return DeployStep::new(StepStatus::Stopped, message);
+    }
+    let message =
+        "this journal has no deployment to cancel; one that was started elsewhere needs its own journal";
+    DeployStep::new(StepStatus::Cancelled, message)
+}
+
+/// Returns the next step of the journal's deployment.
+fn proceed(
+    mut deployment: Deployment,
+    intent: Intent,
+    request: &DeployRequest,
+    view: &View<'_>,
+) -> Result<DeployStep, Error> {
     let observed = view.as_ref().ok();
-    let other_build = (!cancels && request.first && stored.build != digest(&request.build)).then(|| {
-        let message = "the journal holds an unfinished deployment with another command; resume it with that command, \
-                       or cancel it";
-        Finding::new(FindingCode::RunUnfinished, Severity::Error, message)
-    });
-    let other_cluster = observed.and_then(|it| it.other_cluster("journal", stored.cluster_id.as_deref()));
-    let resumed = observed.filter(|_| request.first && !cancels && stored.undoing.is_none());
-    let overruled = resumed.map(|it| it.labelled(request.rules.as_ref())).transpose()?.zip(resumed);
-    let overruled = overruled
-        .and_then(|(ruled, it)| it.overruled(&ruled, false))
-        .filter(|finding| finding.severity == Severity::Error && !request.ignore_cluster_rule);
-    if let Some(finding) = other_cluster.or(other_build).or(overruled) {
+    if let Some(finding) = mismatch(&deployment, intent, request, observed)? {
         return Ok(DeployStep::checked(String::new(), [finding].into()));
     }
-    let mut deployment = stored.clone().upgraded();
     for member in deployment.brokers.iter_mut().filter(|member| member.host.is_none()) {
         member.host = request.hosts.get(&member.id).cloned();
     }
-    if request.inspects_brokers {
-        let deployed = deployment.ids(Member::has_new_build);
-        let history = deployment.history.get_or_insert_with(|| History::after(&deployed));
-        history.accept(&request.accept_changes);
-        if let Some(observed) = observed {
-            history.take(&request.inspections, observed);
-        }
-    } else if deployment.history.is_some() && deployment.reordered.is_empty() {
-        (deployment.history, deployment.experiment) = (None, None);
+    deployment.take_inspections(request, observed);
+    if let Some(message) = missing_capability(&deployment, intent, request) {
+        return Ok(with_summary(DeployStep::new(StepStatus::Stopped, message), deployment, observed));
     }
-    let step = if deployment.history.is_some() && !request.inspects_brokers {
-        DeployStep::new(
-            StepStatus::Stopped,
-            "replica lists are reordered, which needs a driver that inspects brokers",
-        )
-    } else if is_releasing {
-        release(&mut deployment, request, observed)
-    } else if cancels && !request.has_undo {
-        if !deployment.has_ended() {
-            deployment.enter(Stage::Failed, request.now);
-        }
-        begin_release(&mut deployment, observed, request.now);
-        release(&mut deployment, request, observed)
-    } else if deployment.undoing.is_some() && !request.has_undo {
-        DeployStep::new(StepStatus::Stopped, "the deployment is being undone, which needs the undo command")
-    } else {
-        deployment.releasing = None;
-        if cancels {
-            undo(&mut deployment, Undoing::Cancelled, request.now);
-        } else if request.first {
-            resume(&mut deployment, request, observed);
-        }
-        run(request, view.as_ref(), &mut deployment)?
+    match intent {
+        Intent::Resume => deployment.resume(request.now),
+        Intent::Retry => deployment.retry(observed, request.now),
+        Intent::Cancel => deployment.cancel(request, observed),
+        Intent::Start | Intent::Continue => {}
+    }
+    let step = match deployment.state {
+        State::Restoring { since, .. } => restore_order(&mut deployment, observed, since, request.now),
+        // Only a cancellation without an undo command leads here.
+        State::Ended(_) => DeployStep::new(StepStatus::Cancelled, "the deployment is cancelled"),
+        _ => run_stages(&mut deployment, intent, request, view)?,
     };
-    Ok(completed(step, deployment, observed))
+    Ok(with_summary(step, deployment, observed))
 }
 
-/// Adds the state of the deployment to a step.
-fn completed(step: DeployStep, deployment: Deployment, observed: Option<&Observed<'_>>) -> DeployStep {
+/// Returns an error if the cluster, the build or the rule is not that of the deployment.
+fn mismatch(
+    deployment: &Deployment,
+    intent: Intent,
+    request: &DeployRequest,
+    observed: Option<&Observed<'_>>,
+) -> Result<Option<Finding>, Error> {
+    let other_cluster = observed.and_then(|it| it.other_cluster("journal", deployment.cluster_id.as_deref()));
+    if other_cluster.is_some() || !matches!(intent, Intent::Resume | Intent::Retry) {
+        return Ok(other_cluster);
+    }
+    if deployment.build != digest(&request.build) {
+        let message = "the journal holds an unfinished deployment with another command; resume it with that command, \
+                       or cancel it";
+        return Ok(Some(Finding::new(FindingCode::RunUnfinished, Severity::Error, message)));
+    }
+    // An undo is a repair, which no rule prevents.
+    let (Some(observed), None) = (observed, deployment.state.undo()) else { return Ok(None) };
+    let finding = observed.overruled(&observed.labelled(request.rules.as_ref())?, false);
+    Ok(finding.filter(|it| it.severity == Severity::Error && !request.ignore_cluster_rule))
+}
+
+/// Explains what the deployment needs and this driver lacks, if anything.
+fn missing_capability(
+    deployment: &Deployment,
+    intent: Intent,
+    request: &DeployRequest,
+) -> Option<&'static str> {
+    if deployment.history.is_some() && !request.inspects_brokers {
+        return Some("replica lists are reordered, which needs a driver that inspects brokers");
+    }
+    let needs_undo = match intent {
+        Intent::Start | Intent::Cancel => false,
+        Intent::Resume | Intent::Continue => deployment.state.is_undoing(),
+        Intent::Retry => deployment.state.undo().is_some(),
+    };
+    (needs_undo && !request.has_undo)
+        .then_some("the deployment is being undone, which needs the undo command")
+}
+
+/// Runs stages until one has something to report.
+fn run_stages(
+    deployment: &mut Deployment,
+    intent: Intent,
+    request: &DeployRequest,
+    view: &View<'_>,
+) -> Result<DeployStep, Error> {
+    let observed = view.as_ref().ok();
+    // The metadata of a cluster without a controller is frozen, so no leadership is changed on it.
+    let reliable = observed.filter(|it| unreliable(it).is_none());
+    let probing = observed.and_then(|it| probing(request, it, deployment));
+    let mut memory = Memory::resume(if intent == Intent::Continue { request.memory.as_ref() } else { None });
+    // Every cycle of stages starts a command or waits for evidence, and both are reported, so the loop ends.
+    while deployment.state.ending().is_none() {
+        let evidence = observed.and_then(|it| assess(request, it, deployment, probing.as_ref(), &mut memory));
+        let outcome = match view {
+            Ok(observed) => {
+                Turn { request, observed, deployment, probing: probing.as_ref(), evidence: evidence.as_ref() }
+                    .run(intent)?
+            }
+            Err(why) => without_cluster(deployment, intent, request, why),
+        };
+        // The report of an ended deployment shows the verdict at the time of its end or its failure.
+        if matches!(outcome, Outcome::Fail(_) | Outcome::Advance(Event::NoBrokerLeft))
+            && deployment.evidence.is_none()
+        {
+            deployment.evidence.clone_from(&evidence);
+        }
+        let mut electing = Vec::new();
+        let step = match outcome {
+            Outcome::Report(step) => step,
+            Outcome::Advance(event) => {
+                deployment.advance(event, request.now);
+                continue;
+            }
+            Outcome::Elect(ids) => {
+                let is_handing_back =
+                    reliable.is_some_and(|it| Leadership::new(deployment, it, &ids).is_handing_back());
+                electing = ids;
+                DeployStep::new(
+                    StepStatus::Running,
+                    if is_handing_back { "reordering replicas" } else { ELECTING },
+                )
+            }
+            Outcome::Fail(failure) => {
+                let step = deployment.fail(failure, request, reliable);
+                if !matches!(deployment.state, State::Failing { .. }) {
+                    // It has ended or is being undone, so the driver stops probing.
+                    return Ok(with_leadership(step, deployment, reliable, &[], request.now));
+                }
+                step
+            }
+        };
+        let step = with_leadership(step, deployment, reliable, &electing, request.now);
+        let watching = observed.and_then(|it| watching(request, it, deployment, &mut memory));
+        let memory = (probing.is_some() || watching.is_some()).then_some(ProbeMemory(memory));
+        return Ok(DeployStep { probing, evidence, watching, memory, ..step });
+    }
+    if let Some(observed) = observed {
+        forget_restored(deployment, observed);
+    }
+    Ok(conclusion(deployment))
+}
+
+impl Turn<'_, '_> {
+    /// Runs the current stage, unless the build has failed or an undo has no reliable snapshot.
+    fn run(mut self, intent: Intent) -> Result<Outcome, Error> {
+        if let State::Undoing { undo, .. } = &mut self.deployment.state {
+            match unreliable(self.observed) {
+                Some(why) => return Ok(without_cluster(self.deployment, intent, self.request, &why)),
+                None => undo.unreadable_since = None,
+            }
+        }
+        if matches!(self.deployment.state, State::Deploying { .. }) {
+            self.check_build();
+        }
+        if let Some(failure) = self.deployment.state.failure().cloned() {
+            return Ok(self.fail_after_commands(failure));
+        }
+        if !self.deployment.is_restarting() {
+            record_epochs(self.deployment, self.request, self.observed);
+        }
+        Ok(match self.deployment.state.stage() {
+            Some(Stage::Gate) => self.gate()?,
+            Some(Stage::Restart) => self.restart(),
+            Some(Stage::Verify) => self.verify(),
+            Some(Stage::Elect) => self.elect(),
+            Some(Stage::Settle) => self.settle(),
+            None if self.deployment.state.position() == Some(Position::Approval) => self.approval()?,
+            None => self.soak(),
+        })
+    }
+
+    /// Begins to fail if the verdict is bad, or if a broker with the new build stays silent.
+    fn check_build(&mut self) {
+        self.deployment.evidence =
+            self.evidence.filter(|verdict| verdict.status == ProbeStatus::Bad).cloned();
+        let failure = match &self.deployment.evidence {
+            Some(verdict) => Some(verdict.message.clone()),
+            None => silence(self.deployment, self.request, self.observed),
+        };
+        if let Some(failure) = failure {
+            let is_soaking = self.deployment.state.position() == Some(Position::Soak);
+            self.deployment.begin_failing(if is_soaking {
+                format!("the soak failed: {failure}")
+            } else {
+                failure
+            });
+        }
+    }
+
+    /// Lets the running commands end, because half an installation would leave a broker in an unknown state.
+    fn fail_after_commands(&mut self, failure: String) -> Outcome {
+        distrust_failed_build(self.deployment);
+        let is_busy = |member: &Member| member.is_restarting() && self.request.is_busy(member.id);
+        if self.elapsed() < self.request.deadline() && self.deployment.brokers.iter().any(is_busy) {
+            return running(format!("{failure}; waiting for the running command"), Vec::new());
+        }
+        Outcome::Fail(failure)
+    }
+}
+
+/// Returns the last step of a deployment or an undo that has no broker left.
+fn conclusion(deployment: &Deployment) -> DeployStep {
+    match deployment.state.undo().map(|undo| &undo.cause) {
+        None => {
+            let count = deployment.ids(|member| member.state == MemberState::Finished).len();
+            DeployStep::new(StepStatus::Done, format!("deployed to {}", count_of("broker", count)))
+        }
+        Some(UndoCause::Cancelled) => DeployStep::new(StepStatus::Cancelled, "the deployment was undone"),
+        Some(UndoCause::Failed(failure)) => {
+            DeployStep::new(StepStatus::Stopped, format!("{failure}; the deployment was undone"))
+        }
+    }
+}
+
+/// Adds the brokers by build, the reports and the journal to a step.
+fn with_summary(mut step: DeployStep, deployment: Deployment, observed: Option<&Observed<'_>>) -> DeployStep {
     let deployed = deployment.ids(|member| member.touched);
     let current = observed.map(|it| ids_where(it.brokers, |_| true)).unwrap_or_default();
     let mut all = [deployment.ids(|_| true), current].concat();
     all.sort_unstable();
     let left_out = missing(&all, &deployment.ids(|member| member.state == MemberState::Finished));
-    let step = if step.status == StepStatus::Done && !left_out.is_empty() {
+    if step.status == StepStatus::Done && !left_out.is_empty() {
         let message =
             format!("{}, but not to {}, which joined later or did not run", step.message, named(&left_out));
-        DeployStep::new(StepStatus::Stopped, message)
-    } else {
-        step
-    };
+        step = DeployStep::new(StepStatus::Stopped, message);
+    }
+    // A hand-back in progress would name partitions that are about to be helped.
     let mut entries = deployment.reordered.values().flat_map(|it| it.values());
-    let is_settled = step.status.is_final() || entries.all(Reorder::is_settled);
-    let observed_settled = observed.filter(|_| is_settled && deployment.history.is_some());
+    if deployment.history.is_some() && (step.status.is_final() || entries.all(Reorder::is_settled)) {
+        step.hand_back = observed.and_then(|it| hand_back(&deployment, it, step.status.is_final()));
+    }
     DeployStep {
         comparison: deployment.history.as_ref().map(|it| it.report(observed, &deployment.holds())),
-        hand_back: observed_settled.and_then(|it| hand_back(&deployment, it, step.status.is_final())),
         remaining: missing(&all, &deployed),
         deployed,
         unconfirmed: deployment.ids(|member| member.touched && !member.confirmed),
         evidence: deployment.evidence.clone().or(step.evidence),
-        is_undoing: deployment.undoing.is_some() && !deployment.has_ended(),
-        journal: Some(DeployJournal(deployment)),
+        is_undoing: deployment.state.is_undoing(),
+        journal: Some(deployment.into()),
         ..step
-    }
-}
-
-/// Runs stages until one has something to report. `view` is the cluster, or why it cannot be read.
-fn run(
-    request: &DeployRequest,
-    view: Result<&Observed<'_>, &String>,
-    deployment: &mut Deployment,
-) -> Result<DeployStep, Error> {
-    let now = request.now;
-    let probing = view.ok().and_then(|observed| probing(request, observed, deployment));
-    let mut memory = Memory::resume(request.memory.as_ref().filter(|_| !request.first));
-    // Each pass finishes a broker, promotes, or fails at most twice, so the loop ends.
-    while !deployment.has_ended() {
-        let evidence =
-            view.ok().and_then(|it| assess(request, it, deployment, probing.as_ref(), &mut memory));
-        let outcome = match view {
-            Ok(observed) => stage(request, observed, deployment, probing.as_ref(), evidence.as_ref())?,
-            Err(why) if deployment.undoing.is_some() => undo_blindly(deployment, request, why),
-            // Until the promotion, an undo restarts only canary brokers, which needs no view of the cluster.
-            Err(why)
-                if request.has_undo && !request.first && !deployment.promoted && deployment.is_begun() =>
-            {
-                Outcome::Fail(why.clone())
-            }
-            Err(why) => Outcome::Report(DeployStep::new(StepStatus::Stopped, why)),
-        };
-        let is_last = matches!(outcome, Outcome::Fail(_) | Outcome::Enter(Stage::Done));
-        if is_last && deployment.evidence.is_none() {
-            deployment.evidence.clone_from(&evidence);
-        }
-        // The metadata of a cluster without a controller is frozen.
-        let reliable = view.ok().filter(|it| unreliable(it).is_none());
-        let (step, electing) = match (outcome, deployment.undoing.clone()) {
-            (Outcome::Report(step), _) => (step, Vec::new()),
-            (Outcome::Elect(ids), _) => {
-                let is_handing_back =
-                    reliable.is_some_and(|it| Leadership::new(deployment, it, &ids).is_handing_back());
-                let doing = if is_handing_back { "reordering replicas" } else { ELECTING };
-                (DeployStep::new(StepStatus::Running, doing), ids)
-            }
-            (Outcome::Enter(stage), _) => {
-                deployment.enter(stage, now);
-                continue;
-            }
-            (Outcome::Fail(failure), None) if request.has_undo => {
-                let step = DeployStep::new(StepStatus::Running, format!("{failure}; undoing the deployment"));
-                undo(deployment, Undoing::Failed(failure), now);
-                return Ok(with_leadership(step, deployment, reliable, &[], now));
-            }
-            (Outcome::Fail(failure), None) if must_hand_back(deployment, reliable) => {
-                let step =
-                    DeployStep::new(StepStatus::Running, format!("{failure}; handing leadership back"));
-                deployment.failing = Some(failure);
-                (step, Vec::new())
-            }
-            (Outcome::Fail(failure), undoing) => {
-                deployment.enter(Stage::Failed, now);
-                let message = match undoing {
-                    None => failure,
-                    Some(Undoing::Cancelled) => format!("the undo failed: {failure}"),
-                    Some(Undoing::Failed(first)) => format!("{first}; then the undo failed: {failure}"),
-                };
-                return Ok(DeployStep::new(StepStatus::Stopped, message));
-            }
-        };
-        let step = with_leadership(step, deployment, reliable, &electing, now);
-        let watching = view.ok().and_then(|observed| watching(request, observed, deployment, &mut memory));
-        let memory = (probing.is_some() || watching.is_some()).then_some(ProbeMemory(memory));
-        return Ok(DeployStep { probing, evidence, watching, memory, ..step });
-    }
-    if let Ok(observed) = view {
-        forget_restored(deployment, observed);
-    }
-    Ok(match (deployment.stage, &deployment.undoing) {
-        (Stage::Done, _) => {
-            let count =
-                count_of("broker", deployment.ids(|member| member.state == MemberState::Finished).len());
-            DeployStep::new(StepStatus::Done, format!("deployed to {count}"))
-        }
-        (_, Some(Undoing::Failed(failure))) => {
-            DeployStep::new(StepStatus::Stopped, format!("{failure}; the deployment was undone"))
-        }
-        _ => DeployStep::new(StepStatus::Cancelled, "the deployment was undone"),
-    })
-}
-
-/// Runs the current stage, unless the probe or a silent broker has failed the build.
-fn stage(
-    request: &DeployRequest,
-    observed: &Observed<'_>,
-    deployment: &mut Deployment,
-    probing: Option<&ProbeWork>,
-    evidence: Option<&ProbeVerdict>,
-) -> Result<Outcome, Error> {
-    if deployment.undoing.is_some() {
-        if let Some(why) = unreliable(observed) {
-            return Ok(undo_blindly(deployment, request, &why));
-        }
-        deployment.blind_since = None;
-    } else if deployment.failing.is_none() {
-        let bad = evidence.filter(|verdict| verdict.status == ProbeStatus::Bad);
-        let failure =
-            bad.map(|verdict| verdict.message.clone()).or_else(|| silence(deployment, request, observed));
-        let context = if deployment.stage == Stage::Soak { "the soak failed: " } else { "" };
-        deployment.failing = failure.map(|failure| format!("{context}{failure}"));
-        deployment.evidence = bad.cloned();
-    }
-    if let Some(failure) = deployment.failing.clone() {
-        doubt(deployment);
-        // Terminating an installation halfway would leave the broker in an unknown state.
-        let is_busy = |member: &Member| member.is_restarting() && request.is_busy(member.id);
-        let has_time = request.now.saturating_sub(deployment.since) < request.deadline();
-        return Ok(if has_time && deployment.brokers.iter().any(is_busy) {
-            running(format!("{failure}; waiting for the running command"), Vec::new())
-        } else {
-            Outcome::Fail(failure)
-        });
-    }
-    if !deployment.is_restarting() {
-        record_epochs(deployment, request, observed);
-    }
-    let mut turn = Turn { request, observed, deployment, probing, evidence };
-    Ok(match turn.deployment.stage {
-        Stage::Gate => turn.gate()?,
-        Stage::Restart => turn.restart(),
-        Stage::Verify => turn.verify(),
-        Stage::Elect => turn.elect(),
-        Stage::Settle => turn.settle(),
-        Stage::Soak => turn.soak(),
-        Stage::Approval => turn.approval()?,
-        ended @ (Stage::Failed | Stage::Done | Stage::Undone) => Outcome::Enter(ended),
-    })
-}
-
-/// Turns a deployment round. The brokers with the new build are restarted again, the latest first.
-fn undo(deployment: &mut Deployment, why: Undoing, now: u64) {
-    if deployment.undoing.is_none() {
-        doubt(deployment);
-        deployment.brokers.reverse();
-    }
-    for member in &mut deployment.brokers {
-        member.state = if member.touched { MemberState::Pending } else { MemberState::Skipped };
-    }
-    (deployment.undoing, deployment.failing, deployment.blind_since) = (Some(why), None, None);
-    deployment.enter(Stage::Gate, now);
-}
-
-/// Prepares a stored deployment for a new driver, which trusts no evidence that an earlier one collected.
-fn resume(deployment: &mut Deployment, request: &DeployRequest, observed: Option<&Observed<'_>>) {
-    (deployment.soaked, deployment.blind_since) = (false, None);
-    if !deployment.is_begun() {
-        deployment.traffic = None;
-    }
-    for member in &mut deployment.brokers {
-        (member.serving_since, member.silent_since) = (None, None);
-        // The restart of a broker that leads nothing leaves no sign, so it may have happened unseen.
-        if member.witness.is_none() && member.state == (MemberState::Restarting { exited: true, seen: false })
-        {
-            member.state = MemberState::Restarting { exited: false, seen: false };
-        }
-    }
-    deployment.note_resumed(request.now);
-    if request.retry {
-        deployment.failing = None;
-        for member in &mut deployment.brokers {
-            (member.witness, member.epoch) = (None, None);
-            member.is_doubted &= deployment.undoing.is_some();
-            member.state = match (member.state, observed.is_none_or(|it| it.is_live(member.id))) {
-                (MemberState::Restarting { .. }, _) => MemberState::Pending,
-                (MemberState::Finished, false) if member.touched => MemberState::Pending,
-                // It goes through the election again, and so gets a new witness.
-                (MemberState::Finished, true) if member.touched => {
-                    MemberState::Restarting { exited: true, seen: true }
-                }
-                (MemberState::Pending, false) if !member.touched && !member.canary => MemberState::Skipped,
-                (state, _) => state,
-            };
-        }
-        return deployment.enter(Stage::Elect, request.now);
-    }
-    let is_interrupted = |it: &Member| matches!(it.state, MemberState::Restarting { exited: false, .. });
-    match deployment.stage {
-        // The deadline of a command whose fate is unknown keeps running.
-        Stage::Restart if deployment.brokers.iter().any(is_interrupted) => deployment.agreeing = 0,
-        Stage::Approval => deployment.enter(Stage::Soak, request.now),
-        Stage::Gate if deployment.undoing.is_none() => deployment.enter(Stage::Settle, request.now),
-        stage => deployment.enter(stage, request.now),
     }
 }

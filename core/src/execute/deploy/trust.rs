@@ -5,7 +5,10 @@ use alloc::{
     vec::Vec,
 };
 
-use super::journal::{Deployment, MemberState};
+use super::{
+    deployment::{Deployment, MemberState},
+    state::State,
+};
 use crate::{cluster::BrokerId, execute::inspection::history::History};
 
 /// The best comes first.
@@ -45,27 +48,28 @@ pub(super) struct Trusts<'d> {
     history: Option<&'d History>,
     brokers: BTreeMap<BrokerId, Trust>,
     with_losses: BTreeSet<BrokerId>,
-    is_releasing: bool,
+    is_cancelled: bool,
 }
 
 impl<'d> Trusts<'d> {
     pub(super) fn new(deployment: &'d Deployment) -> Self {
-        let (history, is_releasing) = (deployment.history.as_ref(), deployment.releasing.is_some());
+        let history = deployment.history.as_ref();
+        let is_cancelled = matches!(deployment.state, State::Restoring { .. });
         let mut brokers = BTreeMap::new();
         for member in &deployment.brokers {
             let Some(history) = history else { break };
             let trust = if history.is_endangering(member.id) {
                 Trust::Endangering
-            } else if is_releasing {
+            } else if is_cancelled {
                 // The user has ended the deployment, so only a known danger to the data counts.
                 Trust::Old
             } else if history.is_unchecked(member.id) {
                 Trust::Unchecked
             } else if member.is_doubted
-                || deployment.experiment.as_ref().is_some_and(|it| it.doubts(member.id))
+                || deployment.state.experiment().is_some_and(|it| it.doubts(member.id))
             {
                 Trust::Doubted
-            } else if member.touched && (deployment.undoing.is_none() || member.is_pending()) {
+            } else if member.touched && (deployment.state.undo().is_none() || member.is_pending()) {
                 Trust::New
             } else {
                 Trust::Old
@@ -73,7 +77,7 @@ impl<'d> Trusts<'d> {
             brokers.insert(member.id, trust);
         }
         let with_losses = history.map(History::brokers_with_losses).unwrap_or_default();
-        Self { history, brokers, with_losses, is_releasing }
+        Self { history, brokers, with_losses, is_cancelled }
     }
 
     pub(super) fn of_broker(&self, broker: BrokerId) -> Trust {
@@ -93,7 +97,7 @@ impl<'d> Trusts<'d> {
 
     /// Returns whether a restored order is followed by an election. Cancelling does not elect a build that is in doubt.
     pub(super) const fn elects_on_restoring(&self) -> bool {
-        !self.is_releasing
+        !self.is_cancelled
     }
 }
 
@@ -108,6 +112,6 @@ pub(super) fn suspects(deployment: &Deployment, named: &[BrokerId]) -> Vec<Broke
             state => state == MemberState::Finished,
         };
         let is_named = if named.is_empty() { &deployment.latest } else { named }.contains(&member.id);
-        member.touched && has_restarted && (!deployment.promoted || is_named)
+        member.touched && has_restarted && (!deployment.state.is_promoted() || is_named)
     })
 }

@@ -1,13 +1,10 @@
-//! The inputs and the result of a stage. Each stage either reports what is happening, or enters another stage.
+//! The inputs and the result of a stage. Each stage either reports what is happening, or ends with an event.
 
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    journal::{Deployment, Stage},
-    leadership::Leadership,
-    request::DeployRequest,
-    result::DeployStep,
-    signs::dropouts,
+    deployment::Deployment, leadership::Leadership, request::DeployRequest, result::DeployStep,
+    signs::dropouts, transitions::Event,
 };
 use crate::{
     cluster::BrokerId,
@@ -22,12 +19,16 @@ pub(super) enum Outcome {
     Report(DeployStep),
     /// Reports that these brokers get their partitions back.
     Elect(Vec<BrokerId>),
-    Enter(Stage),
+    Advance(Event),
     Fail(String),
 }
 
 pub(super) fn running(message: String, actions: Vec<ClusterAction>) -> Outcome {
     Outcome::Report(DeployStep { actions, ..DeployStep::new(StepStatus::Running, message) })
+}
+
+pub(super) fn await_promotion(message: String) -> Outcome {
+    Outcome::Report(DeployStep { awaits_promotion: true, ..DeployStep::new(StepStatus::Confirm, message) })
 }
 
 /// Waits for a safe state. Running out of time is not a failure of the build, so the deployment stays open.

@@ -3,12 +3,14 @@
 use alloc::{format, string::String};
 
 use super::{
+    deployment::{Member, MemberState},
     evidence::{hold, missing_evidence},
     handed_back::Experiment,
-    journal::{Member, MemberState, Stage},
     result::DeployStep,
-    signs::{doubt, not_in_sync},
-    turn::{Outcome, Turn, wait},
+    signs::{missing_facts, not_in_sync},
+    state::Position,
+    transitions::Event,
+    turn::{Outcome, Turn, await_promotion, wait},
 };
 use crate::{
     error::{Error, named},
@@ -30,15 +32,16 @@ impl Turn<'_, '_> {
     /// Pauses, and collects evidence on the last restart before the next one.
     pub(super) fn settle(&mut self) -> Outcome {
         if self.deployment.must_soak() || !self.deployment.brokers.iter().any(Member::has_new_build) {
-            return Outcome::Enter(Stage::Gate);
+            return Outcome::Advance(Event::Settled);
         }
         let pause = self.deployment.next().map_or(0, |_| self.request.pause_seconds.into());
         // Until the whole canary pod has the build, the user's metrics mix both builds.
-        let checks = if self.deployment.promoted { Checks::AtTheEnd } else { Checks::Never };
+        let checks = if self.deployment.state.is_promoted() { Checks::AtTheEnd } else { Checks::Never };
         if let Some(failure) = self.dropouts().or_else(|| self.failed_check()) {
             return Outcome::Fail(failure);
         }
-        self.watch("pausing before the next restart", pause, checks).unwrap_or(Outcome::Enter(Stage::Gate))
+        self.watch("pausing before the next restart", pause, checks)
+            .unwrap_or(Outcome::Advance(Event::Settled))
     }
 
     /// Watches the cluster after the last canary broker.
@@ -50,9 +53,9 @@ impl Turn<'_, '_> {
         if let Some(outcome) = self.watch("watching the canary pod", seconds, Checks::Throughout) {
             return outcome;
         }
-        match doubt(self.request, self.observed) {
-            Some(doubt) => wait(&doubt, self.elapsed().saturating_sub(seconds), self.request.deadline()),
-            None => Outcome::Enter(Stage::Approval),
+        match missing_facts(self.request, self.observed) {
+            Some(reason) => wait(&reason, self.elapsed().saturating_sub(seconds), self.request.deadline()),
+            None => Outcome::Advance(Event::SoakPassed),
         }
     }
 
@@ -62,27 +65,22 @@ impl Turn<'_, '_> {
             return Ok(Outcome::Fail(format!("after the soak, {failure}")));
         }
         let (others, is_held) = (self.deployment.ids(Member::is_pending), hold(self).is_some());
-        let is_tested = !is_held && self.deployment.experiment.is_none();
+        let is_tested = !is_held && self.deployment.state.experiment().is_none();
         if !others.is_empty() && is_tested && (self.request.canary_only || !self.request.promote) {
             let but = self.exposure()?.map(|it| format!(", but {}", it.message)).unwrap_or_default();
             let message = format!("the soak passed{but}; next, deploy to {}", named(&others));
-            return Ok(Outcome::Report(DeployStep {
-                awaits_promotion: true,
-                ..DeployStep::new(StepStatus::Confirm, message)
-            }));
+            return Ok(await_promotion(message));
         }
         let is_open = is_held || missing_evidence(self).is_some() || self.unfinished_test().is_some();
         if self.elapsed() > CHECK_SECONDS || is_open {
-            self.deployment.soaked = true;
-            return Ok(Outcome::Enter(Stage::Soak));
+            return Ok(Outcome::Advance(Event::EvidenceOutdated));
         }
-        self.deployment.promoted = true;
-        Ok(Outcome::Enter(Stage::Gate))
+        Ok(Outcome::Advance(Event::Promoted))
     }
 
     /// Explains which comparison or experiment is not over, if any.
     pub(super) fn unfinished_test(&self) -> Option<String> {
-        self.deployment.experiment.as_ref().map(Experiment::describe).or_else(|| self.missing_comparison())
+        self.deployment.state.experiment().map(Experiment::describe).or_else(|| self.missing_comparison())
     }
 
     /// Describes what is wrong with the canary pod or the cluster, if anything.
@@ -147,7 +145,7 @@ impl Turn<'_, '_> {
             self.deployment.checked = Some(now);
             step.actions.push(ClusterAction::new(ActionKind::Check));
         }
-        let is_counting = now < end || self.deployment.stage == Stage::Soak;
+        let is_counting = now < end || self.deployment.state.position() == Some(Position::Soak);
         let has_countdown = is_counting && step.status == StepStatus::Running;
         step.seconds_left = end.saturating_sub(now).try_into().ok().filter(|_| has_countdown);
         Some(Outcome::Report(step))

@@ -99,6 +99,11 @@ impl History {
         matches!(self.restart_of(broker), Some(Restart::Stopped | Restart::Due { .. }))
     }
 
+    /// Returns whether a broker is back in sync, and waits to be compared.
+    pub(in crate::execute) fn is_due(&self, broker: BrokerId) -> bool {
+        matches!(self.restart_of(broker), Some(Restart::Due { .. }))
+    }
+
     /// Returns whether a broker's former self is known, so that it may be restarted.
     pub(in crate::execute) fn knows(&self, broker: BrokerId, now: u64) -> bool {
         self.restarts.contains_key(&broker)
@@ -260,7 +265,7 @@ impl History {
         let restarting =
             self.restarts.iter().filter(|(_, it)| matches!(it, Restart::Started | Restart::Stopped));
         let restarting = restarting.map(|(id, _)| *id).collect();
-        let is_due = |id| matches!(self.restart_of(id), Some(Restart::Due { .. }));
+        let is_due = |id| self.is_due(id);
         let awaited =
             ids(&|id| observed.is_live(id) && (is_due(id) || brokers.contains(&id) && !self.knows(id, now)));
         let has_suspect = self.logs.entries().any(|it| !it.log.suspected.is_empty());

@@ -10,11 +10,13 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
+    deployment::{Deployment, Member, MemberState},
     gate::start,
-    journal::{Deployment, Member, MemberState},
     request::DeployRequest,
     restart::{Commands, poll_commands},
     result::DeployStep,
+    state::State,
+    transitions::Intent,
     turn::{Outcome, running, wait},
 };
 use crate::{
@@ -28,7 +30,7 @@ const SETTLE_SECONDS: u64 = 10;
 const RESTART_SECONDS: u64 = 60;
 
 /// Returns why the driver could not read the cluster at all, if it could not.
-pub(super) fn unreadable(cluster: &Snapshot) -> Option<String> {
+pub(super) fn why_unreadable(cluster: &Snapshot) -> Option<String> {
     let unknown = cluster.unknown.first().filter(|_| cluster.brokers.as_ref().is_none_or(Vec::is_empty))?;
     Some(format!("cannot read the cluster ({})", unknown.why))
 }
@@ -41,10 +43,35 @@ pub(super) fn unreliable(observed: &Observed<'_>) -> Option<String> {
     observed.lacks(&[Fact::Topics, Fact::HiddenTopics]).filter(|_| observed.state.topics.is_empty())
 }
 
-/// Takes the next step of an undo while the cluster's state is unknown.
-pub(super) fn undo_blindly(deployment: &mut Deployment, request: &DeployRequest, why: &str) -> Outcome {
-    let (now, deadline) = (request.now, request.deadline());
-    let blind_since = *deployment.blind_since.get_or_insert(now);
+/// Takes the place of the stages while the cluster's state is unknown.
+pub(super) fn without_cluster(
+    deployment: &mut Deployment,
+    intent: Intent,
+    request: &DeployRequest,
+    why: &str,
+) -> Outcome {
+    if let State::Undoing { undo, .. } = &mut deployment.state {
+        let unreadable_since = *undo.unreadable_since.get_or_insert(request.now);
+        return undo_unchecked(deployment, request, why, unreadable_since);
+    }
+    // A driver that has never seen the cluster may only have the wrong address.
+    let blames_build = intent == Intent::Continue && deployment.is_begun();
+    // Until the promotion, an undo restarts only canary brokers, which needs no view of the cluster.
+    if blames_build && request.has_undo && !deployment.state.is_promoted() {
+        return Outcome::Fail(why.into());
+    }
+    Outcome::Report(DeployStep::new(StepStatus::Stopped, why))
+}
+
+/// Takes the next step of an undo without the gate's checks.
+fn undo_unchecked(
+    deployment: &mut Deployment,
+    request: &DeployRequest,
+    why: &str,
+    unreadable_since: u64,
+) -> Outcome {
+    let now = request.now;
+    let deadline = request.deadline();
     let elapsed = now.saturating_sub(deployment.since);
     match poll_commands(deployment, request) {
         Commands::Running(what) if elapsed < deadline => return running(what, Vec::new()),
@@ -67,7 +94,7 @@ pub(super) fn undo_blindly(deployment: &mut Deployment, request: &DeployRequest,
         let advice = deployment.next().map_or("", |_| "; allow downtime to undo the other brokers unchecked");
         return wait(&format!("{why}{advice}"), elapsed, deadline);
     }
-    if elapsed.min(now.saturating_sub(blind_since)) < patience.min(deadline) {
+    if elapsed.min(now.saturating_sub(unreadable_since)) < patience.min(deadline) {
         return Outcome::Report(DeployStep::new(
             StepStatus::Waiting,
             format!("{why}; the undo goes on shortly"),

@@ -1,0 +1,308 @@
+//! Every change of a deployment's [`State`].
+//!
+//! # The operator's intent
+//! A driver's first call has one of these effects. Its later calls continue. A killed driver leaves the state as it was.
+//!
+//! | State | The same command | `retry` | `cancel` with an undo command | `cancel` without one |
+//! |---|---|---|---|---|
+//! | no journal | starts | starts | stops: nothing to go by | does nothing |
+//! | `Deploying` | resumes | `Deploying` at elect | `Undoing` | `Restoring`, then `Failed` |
+//! | `Failing` | resumes, and so fails | `Deploying` at elect | `Undoing` | `Restoring`, then `Failed` |
+//! | `Undoing` | resumes the undo | `Undoing` at elect | `Undoing` at the gate | `Restoring`, then `UndoFailed` |
+//! | `Failed` | starts again | `Deploying` at elect | `Undoing` | `Restoring` |
+//! | `UndoFailed` | starts again | `Undoing` at elect | `Undoing` | `Restoring` |
+//! | `Done`, `Undone` | starts again | starts again | `Undoing` | `Restoring` |
+//!
+//! The last three rows are the endings. `Restoring` counts as its ending, and is skipped if no list is reordered. Resuming
+//! and retrying need the same build, and for an undo also the undo command.
+//!
+//! # Progress
+//! | Stage | [`Event`] | Next in `Deploying` | Next in `Undoing` |
+//! |---|---|---|---|
+//! | gate | `CommandsStarted` | restart | restart |
+//! | gate | `CanaryDeployed` | soak | |
+//! | gate | `NoBrokerLeft` | `Done` | `Undone` |
+//! | restart | `VerifyDue` | verify | |
+//! | restart, verify | `BuildConfirmed` | elect | elect |
+//! | restart, verify | `RepeatDue` | gate | gate |
+//! | verify | `VerifyDropped` | restart | |
+//! | elect | `LeadersElected` | settle | gate |
+//! | settle | `Settled` | gate | |
+//! | soak | `SoakPassed` | approval | |
+//! | approval | `EvidenceOutdated` | soak, for its final checks only | |
+//! | approval | `Promoted` | gate | |
+//!
+//! # Failures
+//! | State | Event | Next |
+//! |---|---|---|
+//! | `Deploying` | a bad verdict, or a broker that stays silent | `Failing`, which fails once no command runs |
+//! | `Deploying`, `Failing` | a failure, with an undo command | `Undoing` |
+//! | `Deploying`, `Failing` | a failure, without one | `Failing` until leadership is handed back, then `Failed` |
+//! | `Undoing` | a failure | `UndoFailed` |
+//! | any | a hold or another wait reaches its deadline | the same: the driver stops, and nothing is undone |
+
+use alloc::{format, string::String};
+
+use super::{
+    deployment::{Deployment, Member, MemberState},
+    hand_back::distrust_failed_build,
+    leadership::Leadership,
+    request::DeployRequest,
+    result::DeployStep,
+    state::{Ending, Position, Stage, State, Undo, UndoCause, UndoStage},
+};
+use crate::execute::{StepStatus, observed::Observed};
+
+/// What the operator wants from one call.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Intent {
+    Start,
+    Resume,
+    Retry,
+    Cancel,
+    Continue,
+}
+
+impl Intent {
+    pub(super) const fn of(request: &DeployRequest, state: Option<&State>) -> Self {
+        if request.first && request.cancel {
+            return Self::Cancel;
+        }
+        let Some(state) = state else { return Self::Start };
+        if !request.first {
+            return if matches!(state, State::Ended(_)) { Self::Start } else { Self::Continue };
+        }
+        let is_open = state.ending().is_none();
+        if request.retry && (is_open || state.has_failed()) {
+            Self::Retry
+        } else if is_open {
+            Self::Resume
+        } else {
+            Self::Start
+        }
+    }
+}
+
+/// How a stage ends, unless it fails.
+#[derive(Clone, Copy)]
+pub(super) enum Event {
+    CommandsStarted,
+    CanaryDeployed,
+    NoBrokerLeft,
+    VerifyDue,
+    BuildConfirmed,
+    /// An earlier driver started the command, and nothing shows that it installed the build.
+    RepeatDue,
+    /// The deployment was resumed without its verify command.
+    VerifyDropped,
+    LeadersElected,
+    Settled,
+    SoakPassed,
+    /// The consent came late, or the evidence has changed since the soak.
+    EvidenceOutdated,
+    Promoted,
+}
+
+impl Deployment {
+    fn enter(&mut self, state: State, now: u64) {
+        self.state = state;
+        self.reset_stage(now);
+    }
+
+    /// Changes the position of a deployment that is deploying or failing.
+    fn move_to(&mut self, next: Position, now: u64) {
+        if let State::Deploying { position, .. } | State::Failing { position, .. } = &mut self.state {
+            *position = next;
+        }
+        self.reset_stage(now);
+    }
+
+    /// Enters the stage that follows an event.
+    pub(super) fn advance(&mut self, event: Event, now: u64) {
+        if let Some(undo) = self.state.undo().cloned() {
+            let next = match event {
+                Event::CommandsStarted => State::Undoing { stage: UndoStage::Restart, undo },
+                Event::BuildConfirmed => State::Undoing { stage: UndoStage::Elect, undo },
+                Event::NoBrokerLeft => State::Ended(Ending::Undone(undo)),
+                _ => State::Undoing { stage: UndoStage::Gate, undo },
+            };
+            return self.enter(next, now);
+        }
+        let at = |stage| Position::new(stage, self.state.is_promoted());
+        let next = match event {
+            Event::CommandsStarted | Event::VerifyDropped => at(Stage::Restart),
+            Event::VerifyDue => at(Stage::Verify),
+            Event::BuildConfirmed => at(Stage::Elect),
+            Event::LeadersElected => at(Stage::Settle),
+            Event::Settled | Event::RepeatDue => at(Stage::Gate),
+            Event::CanaryDeployed => Position::Soak,
+            Event::SoakPassed => Position::Approval,
+            Event::EvidenceOutdated => {
+                self.soaked = true;
+                Position::Soak
+            }
+            Event::Promoted => Position::Promoted(Stage::Gate),
+            Event::NoBrokerLeft => return self.enter(State::Ended(Ending::Done), now),
+        };
+        self.move_to(next, now);
+    }
+
+    /// Records a failure that cannot take effect yet. The deadline of the stage keeps running.
+    pub(super) fn begin_failing(&mut self, failure: String) {
+        distrust_failed_build(self);
+        if let Some(position) = self.state.position() {
+            self.state = State::Failing { position, failure };
+        }
+    }
+
+    /// Handles a failure, and returns the step that reports it.
+    pub(super) fn fail(
+        &mut self,
+        failure: String,
+        request: &DeployRequest,
+        observed: Option<&Observed<'_>>,
+    ) -> DeployStep {
+        if let Some(undo) = self.state.undo() {
+            let message = match &undo.cause {
+                UndoCause::Cancelled => format!("the undo failed: {failure}"),
+                UndoCause::Failed(first) => format!("{first}; then the undo failed: {failure}"),
+            };
+            self.abandon(request.now);
+            return DeployStep::new(StepStatus::Stopped, message);
+        }
+        if request.has_undo {
+            let message = format!("{failure}; undoing the deployment");
+            self.begin_undo(UndoCause::Failed(failure), request.now);
+            return DeployStep::new(StepStatus::Running, message);
+        }
+        distrust_failed_build(self);
+        if observed.is_some_and(|it| Leadership::new(self, it, &[]).is_handing_back()) {
+            let message = format!("{failure}; handing leadership back");
+            self.begin_failing(failure);
+            return DeployStep::new(StepStatus::Running, message);
+        }
+        self.abandon(request.now);
+        DeployStep::new(StepStatus::Stopped, failure)
+    }
+
+    /// Ends the deployment or its undo halfway. Each broker keeps the build that it has.
+    fn abandon(&mut self, now: u64) {
+        let ending = match self.state.undo() {
+            Some(undo) => Ending::UndoFailed(undo.clone()),
+            None => Ending::Failed {
+                failure: self.state.failure().cloned(),
+                was_promoted: self.state.is_promoted(),
+            },
+        };
+        self.enter(State::Ended(ending), now);
+    }
+
+    /// Queues the brokers that may have the new build for the undo command, the last pod first.
+    fn begin_undo(&mut self, cause: UndoCause, now: u64) {
+        // An earlier undo has reversed the order already.
+        if self.state.undo().is_none() {
+            distrust_failed_build(self);
+            self.brokers.reverse();
+        }
+        for member in &mut self.brokers {
+            member.state = if member.touched { MemberState::Pending } else { MemberState::Skipped };
+        }
+        let undo = Undo { cause, was_promoted: self.state.is_promoted(), unreadable_since: None };
+        self.enter(State::Undoing { stage: UndoStage::Gate, undo }, now);
+    }
+
+    /// Undoes the deployment if there is an undo command. Otherwise ends it, and restores the replica order.
+    pub(super) fn cancel(&mut self, request: &DeployRequest, observed: Option<&Observed<'_>>) {
+        if request.has_undo {
+            return self.begin_undo(UndoCause::Cancelled, request.now);
+        }
+        if self.state.ending().is_none() {
+            self.abandon(request.now);
+        }
+        if !self.reordered.is_empty()
+            && let Some(ending) = self.state.ending().cloned()
+        {
+            self.state = State::Restoring { ending, since: request.now };
+            self.note_cancelled(observed, request.now);
+        }
+    }
+
+    pub(super) fn end_restoring(&mut self) {
+        if let State::Restoring { ending, .. } = &self.state {
+            self.state = State::Ended(ending.clone());
+        }
+    }
+
+    /// Goes on under a new driver.
+    pub(super) fn resume(&mut self, now: u64) {
+        self.forget_evidence(now);
+        match self.state.position() {
+            // These two rely on the evidence of the stage before them, so that is collected again.
+            Some(Position::Approval) => self.move_to(Position::Soak, now),
+            Some(Position::Canary(Stage::Gate) | Position::Promoted(Stage::Gate)) => {
+                self.move_to(Position::new(Stage::Settle, self.state.is_promoted()), now);
+            }
+            // An interrupted command may still act, so its deadline keeps running. See `Turn::await_interrupted`.
+            _ if self.state.stage() == Some(Stage::Restart)
+                && self.brokers.iter().any(Member::awaits_exit) =>
+            {
+                self.agreeing = 0;
+            }
+            _ => self.reset_stage(now),
+        }
+    }
+
+    /// Goes on under a new driver, forgets any failure, and repeats the unfinished restarts without waiting for them.
+    pub(super) fn retry(&mut self, observed: Option<&Observed<'_>>, now: u64) {
+        // A failure has taken the leadership from the restarted brokers, so they first get it back.
+        let next = match self.state.undo().cloned() {
+            Some(undo) => State::Undoing { stage: UndoStage::Elect, undo },
+            None => State::Deploying {
+                position: Position::new(Stage::Elect, self.state.is_promoted()),
+                experiment: self.state.experiment().cloned(),
+            },
+        };
+        self.enter(next, now);
+        self.forget_evidence(now);
+        for member in &mut self.brokers {
+            member.witness = None;
+            member.epoch = None;
+            member.is_doubted &= self.state.is_undoing();
+            let is_live = observed.is_none_or(|it| it.is_live(member.id));
+            member.state = match member.state {
+                MemberState::Restarting { .. } => MemberState::Pending,
+                MemberState::Finished if member.touched && !is_live => MemberState::Pending,
+                // It goes through the election again without a command, and so gets a new witness.
+                MemberState::Finished if member.touched => {
+                    MemberState::Restarting { exited: true, seen: true }
+                }
+                // A stable broker that went down before its turn no longer blocks the others.
+                MemberState::Pending if !is_live && !member.touched && !member.canary => MemberState::Skipped,
+                state => state,
+            };
+        }
+    }
+
+    /// Drops the evidence of an earlier driver, because nobody has watched the cluster since it ended.
+    fn forget_evidence(&mut self, now: u64) {
+        self.soaked = false;
+        if let State::Undoing { undo, .. } = &mut self.state {
+            undo.unreadable_since = None;
+        }
+        // After the first restart, the old build's traffic could not be measured again.
+        if !self.is_begun() {
+            self.traffic = None;
+        }
+        for member in &mut self.brokers {
+            member.serving_since = None;
+            member.silent_since = None;
+            // The restart of a broker that leads nothing leaves no sign, so it may have happened unseen.
+            if member.witness.is_none()
+                && member.state == (MemberState::Restarting { exited: true, seen: false })
+            {
+                member.state = MemberState::Restarting { exited: false, seen: false };
+            }
+        }
+        self.note_resumed(now);
+    }
+}
