@@ -1,4 +1,4 @@
-//! Executes a plan, a few moves at a time.
+//! Executes a plan, a few moves at a time. `transitions` has the tables of phases and events.
 //!
 //! # Goals, most important first
 //! 1. No action takes a partition below min ISR or a disk over its limit. A move whose safety is unknown waits.
@@ -28,5 +28,7 @@ mod resume;
 pub(super) mod step;
 mod survey;
 mod throttles;
+mod transitions;
 mod window;
+mod work;
 pub(crate) use begin::DISK_PERCENT as APPLY_DISK_PERCENT;

@@ -1,43 +1,31 @@
-//! One step of a run: start or cancel moves, keep the throttles in line with them, and decide when the run ends.
+//! One step of a run: apply the operator's intent, start or cancel moves, and keep the throttles in line with them.
 
-use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use super::{
     adopt::in_progress,
-    backlog::{Copies, others_progress, watch},
     begin::{begin, new_run},
-    cancel::cancellations,
     creating::creation_step,
-    elect::elections,
-    focus::{carry_bytes, has_skipped, keep_skipped, next_topics},
-    goal::with_follow_up,
+    focus::{carry_bytes, keep_skipped, next_topics},
     handovers,
-    journal::{AGREEING, ApplyJournal, Mark, Phase, Run, TopicRun},
+    journal::{ApplyJournal, Phase, Run},
     leftovers::{clear, leftovers},
-    outcome::{add_pace, conclusion, progress, unfinished},
+    outcome::{add_pace, progress},
     pace::Pace,
     request::ApplyRequest,
-    result::ApplyStep,
+    result::{ApplyProgress, ApplyStep},
     resume::obstacles,
-    survey::{Position, Tracked, can_finish, count_failures, survey},
-    throttles::{forget_restored, restore_rates, set_rates, update_lists},
-    window::Window,
+    survey::{Tracked, count_failures, survey},
+    throttles::Throttled,
+    transitions::{Intent, interrupted},
+    work::Work,
 };
 use crate::{
-    analysis::{DiskLimits, Feasibility, Finding, FindingCode, Ledger, Severity, Sizes, with_replicas},
-    cluster::BrokerId,
+    analysis::{Finding, FindingCode, Severity, Sizes},
     error::{Error, ErrorCode, count_of},
-    execute::{ClusterAction, SavedPlan, StepStatus, inspection::successors::Compared, observed::Observed},
-    state::{Fact, missing},
+    execute::{SavedPlan, StepStatus, inspection::successors::Compared, observed::Observed},
+    state::Fact,
 };
-
-const MAX_WAIT_SECONDS: u32 = 900;
-/// The extra time for cleaning up, which may begin just before the wait runs out.
-const CLEANUP_SECONDS: u64 = 60;
-/// How long a problem must last before a run ends with it. Reassignments come from the controller, but replicas from any
-/// broker, and one that lags makes a finished move look cancelled or changed.
-const SETTLE_SECONDS: u64 = 30;
-const OTHERS_FIRST: &str = "other reassignments must finish first";
 
 /// Returns the next actions for applying a plan, or the reason to wait or stop.
 ///
@@ -64,38 +52,36 @@ pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
     {
         return Ok(ApplyStep::rejected([finding].into(), None));
     }
-    let start = |plan: &SavedPlan, earlier: Option<&Run>| {
-        let is_creation =
-            plan.only_creates() && !request.clear_throttles && earlier.is_none_or(|run| run.rates.is_empty());
-        match request.created.as_ref().filter(|_| is_creation) {
-            Some(created) => creation_step(request, &observed, plan, created),
-            None => Ok(begin(request, &observed, plan, earlier, &request.failures)?.step),
-        }
-    };
-    match (unfinished, &request.plan) {
-        (None, _) if request.cancel => Ok(cancel_without_journal(request, &observed)),
-        (Some(run), _) if request.cancel => Ok(advance(request, &observed, run.clone())),
-        (Some(run), Some(plan)) if run.only_creates() && run.plan != plan.digest() => start(plan, None),
-        (Some(run), Some(plan)) if run.phase != Phase::Closed && run.plan != plan.digest() => {
+    match Intent::of(request, unfinished) {
+        Intent::Start => start(request, &observed, earlier),
+        Intent::Replace(run) if run.only_creates() => start(request, &observed, None),
+        Intent::Replace(_) => {
             let message =
                 "the journal holds an unfinished run of another plan; resume it with that plan, or cancel it";
-            Ok(ApplyStep::rejected(
-                [Finding::new(FindingCode::RunUnfinished, Severity::Error, message)].into(),
-                None,
-            ))
+            let finding = Finding::new(FindingCode::RunUnfinished, Severity::Error, message);
+            Ok(ApplyStep::rejected([finding].into(), None))
         }
-        (Some(run), _) if run.phase != Phase::Closed => {
-            if request.first && run.phase == Phase::Moving {
-                return resume(request, &observed, run);
-            }
-            Ok(advance(request, &observed, run.clone()))
+        Intent::Resume(run) => resume(request, &observed, run),
+        Intent::Continue(run) => Ok(advance(request, &observed, run.clone())),
+        Intent::Cancel(Some(run)) => Ok(advance(request, &observed, run.clone().cancelled())),
+        Intent::Cancel(None) => Ok(cancel_without_journal(request, &observed)),
+    }
+}
+
+/// Returns the first step of a new run. `earlier` is the closed run that had the same journal, if any.
+fn start(request: &ApplyRequest, observed: &Observed<'_>, earlier: Option<&Run>) -> Result<ApplyStep, Error> {
+    if request.plan.is_none() && !request.clear_throttles {
+        let message = "plan: missing; expected a plan, or the journal of an unfinished run";
+        return Err(Error::new(ErrorCode::InvalidRequest, message).with_field("plan"));
+    }
+    let empty = SavedPlan::of(None, Vec::new());
+    let plan = request.plan.as_ref().unwrap_or(&empty);
+    let changes_throttles = request.clear_throttles || earlier.is_some_and(|run| !run.rates.is_empty());
+    match &request.created {
+        Some(created) if plan.only_creates() && !changes_throttles => {
+            creation_step(request, observed, plan, created)
         }
-        (_, Some(plan)) => start(plan, earlier),
-        (_, None) if request.clear_throttles => start(&SavedPlan::of(None, Vec::new()), earlier),
-        (_, None) => {
-            let message = "plan: missing; expected a plan, or the journal of an unfinished run";
-            Err(Error::new(ErrorCode::InvalidRequest, message).with_field("plan"))
-        }
+        _ => Ok(begin(request, observed, plan, earlier, &request.failures)?.step),
     }
 }
 
@@ -131,7 +117,7 @@ fn cancel_without_journal(request: &ApplyRequest, observed: &Observed<'_>) -> Ap
     }
     let targets = in_progress(plan, observed);
     if !targets.is_empty() || request.clear_throttles {
-        return advance(request, observed, new_run(request, observed, plan, &targets).0);
+        return advance(request, observed, new_run(request, observed, plan, &targets).0.cancelled());
     }
     let others = match observed.partitions().filter(|(_, now)| now.is_moving()).count() {
         0 => String::new(),
@@ -141,275 +127,72 @@ fn cancel_without_journal(request: &ApplyRequest, observed: &Observed<'_>) -> Ap
         .with_findings(leftovers(observed), None)
 }
 
-/// What the moves of a run need in this step.
-#[derive(Default)]
-#[expect(clippy::struct_excessive_bools, reason = "each is an independent fact")]
-struct Work {
-    actions: Vec<ClusterAction>,
-    copies: Copies,
-    /// Whether a move waits for someone else's reassignment, or for a slot.
-    is_queued: bool,
-    /// Whether the cluster is less healthy than when the run began.
-    is_paused: bool,
-    /// Whether moves remain to be started.
-    may_start: bool,
-    /// Why moves wait.
-    obstacle: Option<String>,
-    /// Whether no move will start, finish or be cancelled any more.
-    is_over: bool,
-}
-
+/// Returns the next step of an open run.
 fn advance(request: &ApplyRequest, observed: &Observed<'_>, mut run: Run) -> ApplyStep {
-    adopt_options(&mut run, request);
-    let mut topics = core::mem::take(&mut run.topics);
-    count_failures(&mut topics, &request.failures);
-    let (sizes, pace) = (Sizes::new(request.cluster.log_dirs.as_ref()), Pace::of(&run));
-    // Without the list of reassignments, a move in progress could be mistaken for a finished one.
+    run.adopt_options(request);
+    count_failures(&mut run.topics, &request.failures);
+    let sizes = Sizes::new(request.cluster.log_dirs.as_ref());
     if let Some(unknown) = observed.lacks(&[Fact::Reassignments]) {
-        let mut progress = progress(&survey(&mut topics.clone(), observed), &sizes, run.throttle, pace);
-        if run.focused_since.is_some() {
-            (progress.bytes_left, progress.seconds_left) = (None, None);
-        }
-        (progress.bytes, run.topics, run.focused_since) = (run.bytes.map(Into::into), topics, None);
-        let is_late = is_late(&mut run, request, false, false);
-        let step = if is_late { interrupted(&unknown) } else { ApplyStep::new(StepStatus::Waiting, unknown) };
-        return ApplyStep { progress, journal: Some(ApplyJournal(run)), ..step };
+        return await_reassignments(request, observed, run, &sizes, &unknown);
     }
+
+    // The moves borrow the topics, while the rest of the run changes too.
+    let mut topics = core::mem::take(&mut run.topics);
     let mut moves = survey(&mut topics, observed);
     keep_skipped(&run, &mut moves, observed);
-    let has_arrived = moves.iter().any(|tracked| tracked.has_arrived);
-    let mut has_progressed = has_arrived;
-    let mut work = if run.phase == Phase::Moving {
-        let others_progress = others_progress(&mut run, &moves, observed, &sizes);
-        let work = move_on(&run, observed, &sizes, &mut moves, request.now);
-        has_progressed |= work.copies.has_shrunk || work.is_queued && others_progress;
-        work
-    } else {
-        let actions = cancellations(&mut moves, observed);
-        Work { is_over: actions.is_empty(), actions, ..Work::default() }
-    };
-    let elections = elections(&mut moves, observed, &sizes, pace);
-    work.is_over &= elections.actions.is_empty();
-    has_progressed |= elections.has_new;
-    let mut progress = progress(&moves, &sizes, run.throttle, pace);
-    carry_bytes(&mut progress, &mut run, &moves, &sizes);
-    let is_watching = work.copies.is_active && work.actions.is_empty() && !has_arrived;
-    add_pace(&mut progress, &mut run, request.now);
-    if run.phase != Phase::Moving || work.is_over {
-        (progress.bytes_left, progress.seconds_left) = (Some(0_u64.into()), Some(0_u64.into()));
-    } else if work.copies.problem().is_some() {
-        progress.seconds_left = None;
-    }
-    progress.slowest.clone_from(&work.copies.slowest);
-    let findings = if work.is_over { unfinished(&moves) } else { Vec::new() };
-    let is_in_doubt = !findings.is_empty() || moves.iter().any(|tracked| tracked.entry.mark == Mark::Moved);
+    let mut work = Work::new(&mut run, observed, &sizes, &mut moves, request.now);
+    let progress = measure(&mut run, &moves, &sizes, &work, request.now);
+
     let throttled =
         if work.is_over { Throttled::default() } else { Throttled::of(&moves, run.throttle.is_some()) };
-    let mut actions = throttled.actions(&mut run, &mut topics, observed, work.is_over);
-    let lists_remain = topics.iter().flat_map(|topic| &topic.moves).any(|entry| entry.throttled > 0);
-    if work.is_over && actions.is_empty() && request.clear_throttles && run.focused_since.is_none() {
-        actions = clear(observed);
-    }
-    actions.extend(work.actions.drain(..).chain(elections.actions));
+    let mut throttling = throttled.actions(&mut run, &mut topics, observed, work.is_over);
     run.topics = topics;
-    let is_quiet = work.is_over && actions.is_empty();
-    run.quiet = if is_quiet { run.quiet.saturating_add(1) } else { 0 };
-    run.quiet_since = is_quiet.then(|| run.quiet_since.unwrap_or(request.now));
-    let is_settled = !is_in_doubt
-        || run.quiet_since.is_some_and(|since| request.now.saturating_sub(since) >= SETTLE_SECONDS);
-    let failure =
-        request.failures.first().map(|failure| format!("Kafka rejected a change ({})", failure.error));
-    let is_late = is_late(&mut run, request, has_progressed, work.is_over) && !work.copies.is_active;
-    let step = if run.quiet >= AGREEING && !lists_remain && (is_settled || is_late) {
-        forget_restored(&mut run.rates, observed);
-        let step = conclusion(&mut run, observed, &progress, findings);
-        run.phase = Phase::Closed;
-        with_follow_up(step, request, observed, &run.goal)
-    } else if is_quiet && !is_settled && !is_late {
-        ApplyStep::new(StepStatus::Running, "waiting for the brokers' metadata to settle")
-    } else if !is_late {
-        ApplyStep { actions, ..status(&run, &work, progress.moving) }
-    } else if run.phase == Phase::Moving && !work.is_over {
-        let queue = work.is_queued.then(|| format!("{OTHERS_FIRST}, but they make no progress"));
-        let reason = work.obstacle.take().or(failure).or(queue);
-        let reason = reason.unwrap_or_else(|| "Kafka did not act on the changes".into());
-        (run.phase, run.idle_since) = (Phase::GivingUp(reason.clone()), None);
-        ApplyStep { actions, ..ApplyStep::new(StepStatus::Running, format!("giving up: {reason}")) }
-    } else {
-        let failure = failure.unwrap_or_else(|| "the moves or throttles could not be restored".into());
-        match &run.phase {
-            Phase::GivingUp(reason) => interrupted(&format!("gave up waiting: {reason}; {failure}")),
-            _ => interrupted(&failure),
-        }
-    };
+    // Only a snapshot of all topics shows which throttles are unused.
+    if work.is_over && throttling.is_empty() && request.clear_throttles && run.focused_since.is_none() {
+        throttling = clear(observed);
+    }
+    // A throttle must be in place before its move starts.
+    work.actions.splice(0..0, throttling);
+
+    let Work { is_over, is_paused, is_watching, .. } = work;
+    let step = run.decide(request, observed, work, &progress);
     let is_routine =
-        run.phase == Phase::Moving && step.status == StepStatus::Running && !work.is_over && !work.is_paused;
+        run.phase == Phase::Moving && step.status == StepStatus::Running && !is_over && !is_paused;
     let next_topics = next_topics(&mut run, observed, request.now, is_routine, is_watching);
     ApplyStep { progress, next_topics, journal: Some(ApplyJournal(run)), ..step }
 }
 
-/// The brokers and partitions that need a throttle now.
-#[derive(Default)]
-struct Throttled {
-    brokers: BTreeSet<BrokerId>,
-    partitions: BTreeSet<(String, i32)>,
-}
-
-impl Throttled {
-    fn of(moves: &[Tracked<'_, '_>], has_throttle: bool) -> Self {
-        let mut throttled = Self::default();
-        for Tracked { name, entry, position, .. } in moves {
-            let copies = || !entry.from.is_empty() && !missing(&entry.to, &entry.from).is_empty();
-            if (has_throttle || entry.keeps_throttle) && *position == Position::Running && copies() {
-                throttled.brokers.extend(entry.from.iter().chain(&entry.to));
-                throttled.partitions.insert((String::from(*name), entry.partition));
-            }
-        }
-        throttled
-    }
-
-    /// Returns the actions that set these throttles, and remove the run's others.
-    fn actions(
-        &self,
-        run: &mut Run,
-        topics: &mut [TopicRun],
-        observed: &Observed<'_>,
-        is_over: bool,
-    ) -> Vec<ClusterAction> {
-        let rates = run.throttle.map(|rate| set_rates(&mut run.rates, observed, &self.brokers, rate));
-        let mut actions = rates.unwrap_or_default();
-        for topic in topics {
-            let range = self.partitions.range((topic.name.clone(), 0)..=(topic.name.clone(), i32::MAX));
-            let active: BTreeSet<i32> = range.map(|(_, partition)| *partition).collect();
-            update_lists(topic, observed, |partition| active.contains(&partition), &mut actions);
-        }
-        if is_over {
-            actions.extend(restore_rates(&run.rates, observed));
-        }
-        actions
-    }
-}
-
-fn adopt_options(run: &mut Run, request: &ApplyRequest) {
-    run.set_version();
-    run.throttle = request.throttle.or(run.throttle.filter(|_| !request.unthrottled));
-    run.shares_slots &= request.max_moves_per_broker.is_none();
-    run.may_block_writes |= request.allow_blocked_writes;
-    run.max_moves_per_broker = request.max_moves_per_broker.unwrap_or(run.max_moves_per_broker);
-    run.max_disk_percent = request.max_disk_percent.or(run.max_disk_percent);
-    if request.first {
-        (run.idle_since, run.pace, run.quiet) = (None, None, 0);
-        (run.others, run.quiet_since, run.focused_since) = (None, None, None);
-        for entry in run.topics.iter_mut().flat_map(|topic| &mut topic.moves) {
-            (entry.failures, entry.low) = (0, None);
-            entry.keeps_throttle &= !request.unthrottled;
-        }
-    }
-    if request.cancel && run.phase != Phase::Cancelling {
-        if run.phase == Phase::Closed {
-            // Only its rates are left to restore.
-            run.topics.clear();
-        }
-        (run.phase, run.idle_since, run.quiet) = (Phase::Cancelling, None, 0);
-    }
-}
-
-/// Tracks how long nothing has progressed, and returns whether that is too long.
-fn is_late(run: &mut Run, request: &ApplyRequest, is_progressing: bool, is_over: bool) -> bool {
-    run.idle_since = if is_progressing { None } else { run.idle_since.or(Some(request.now)) };
-    let grace = if is_over || run.phase != Phase::Moving { CLEANUP_SECONDS } else { 0 };
-    let limit = u64::from(request.max_wait_seconds.unwrap_or(MAX_WAIT_SECONDS)) + grace;
-    run.idle_since.is_some_and(|since| request.now.saturating_sub(since) >= limit)
-}
-
-/// Ends the driver with the run still open.
-fn interrupted(reason: &str) -> ApplyStep {
-    let message = format!("{reason}; moves and throttles may still be in place, so apply or cancel again");
-    ApplyStep::new(StepStatus::Stopped, message)
-}
-
-fn status(run: &Run, work: &Work, moving: u64) -> ApplyStep {
-    match &work.obstacle {
-        _ if work.is_over => ApplyStep::new(StepStatus::Running, "cleaning up"),
-        _ if run.phase != Phase::Moving => ApplyStep::new(StepStatus::Running, "cancelling"),
-        Some(obstacle) => ApplyStep::new(StepStatus::Waiting, obstacle),
-        None if moving > 0 => {
-            ApplyStep::new(StepStatus::Running, format!("changing {}", count_of("partition", moving)))
-        }
-        None if work.is_queued => ApplyStep::new(StepStatus::Waiting, OTHERS_FIRST),
-        None if work.may_start => ApplyStep::new(StepStatus::Running, "choosing the next moves"),
-        None => ApplyStep::new(StepStatus::Running, "electing preferred leaders"),
-    }
-}
-
-/// Describes how the cluster is less healthy than when the run began, if it is.
-fn decline(run: &Run, observed: &Observed<'_>) -> Option<String> {
-    let mut down = run.baseline.down(observed);
-    if run.focused_since.is_none() {
-        // An empty broker can stop without harm, but only a snapshot of all topics shows that it is empty.
-        down = with_replicas(observed.state, down.iter()).into_iter().collect();
-    }
-    run.baseline.decline_with(&down, observed.state, observed)
-}
-
-/// Starts pending moves. While the cluster is less healthy than when the run began, it starts only those that repair it.
-// Inlined, it makes its caller larger than a method of the JVM may be.
-#[inline(never)]
-fn move_on(
-    run: &Run,
+/// Waits, because without the list of reassignments a move in progress could be mistaken for a finished one.
+fn await_reassignments(
+    request: &ApplyRequest,
     observed: &Observed<'_>,
+    mut run: Run,
     sizes: &Sizes,
-    moves: &mut [Tracked<'_, '_>],
-    time: u64,
-) -> Work {
-    let copies = watch(moves, observed, sizes, time);
-    let has = |position| moves.iter().any(|tracked| tracked.position == position);
-    // Whoever cancels a move by hand wants the run to stop.
-    let may_start = has(Position::Pending) && !has(Position::Reverted);
-    let is_over = !may_start && !has(Position::Running) && !has(Position::Foreign);
-    let obstacle = copies.problem().filter(|_| !copies.is_active);
-    let mut work = Work { copies, may_start, obstacle, is_over, ..Work::default() };
-    for tracked in moves.iter().filter(|tracked| tracked.position == Position::Foreign) {
-        let Some((_, now)) = tracked.current else { continue };
-        if can_finish(observed, now) {
-            work.is_queued = true;
-        } else if work.obstacle.is_none() {
-            let blocks = Feasibility::in_flight(now, observed.version, |id| observed.status(id)).blocks;
-            work.obstacle =
-                blocks.first().map(|it| format!("{}: {}", tracked.label(), it.message(observed.version)));
-        }
+    reason: &str,
+) -> ApplyStep {
+    // A survey advances the marks, so it gets a copy.
+    let mut progress =
+        progress(&survey(&mut run.topics.clone(), observed), sizes, run.throttle, Pace::of(&run));
+    progress.bytes = run.bytes.map(Into::into);
+    if run.focused_since.take().is_some() {
+        progress.bytes_left = None;
+        progress.seconds_left = None;
     }
-    if !may_start {
-        return work;
+    let has_timed_out = run.has_timed_out(request, &Work::default());
+    let step = if has_timed_out { interrupted(reason) } else { ApplyStep::new(StepStatus::Waiting, reason) };
+    ApplyStep { progress, journal: Some(ApplyJournal(run)), ..step }
+}
+
+/// Returns the progress to report.
+fn measure(run: &mut Run, moves: &[Tracked<'_, '_>], sizes: &Sizes, work: &Work, now: u64) -> ApplyProgress {
+    let mut progress = progress(moves, sizes, run.throttle, Pace::of(run));
+    carry_bytes(&mut progress, run, moves, sizes);
+    add_pace(&mut progress, run, now);
+    if run.phase != Phase::Moving || work.is_over {
+        progress.bytes_left = Some(0_u64.into());
+        progress.seconds_left = Some(0_u64.into());
+    } else if work.copies.problem().is_some() {
+        progress.seconds_left = None;
     }
-    let (decline, unknown) = (decline(run, observed), observed.lacks(&[Fact::Brokers]));
-    let pause = decline.as_ref().or(unknown.as_ref()).map(|trouble| format!("paused because {trouble}"));
-    work.is_paused = pause.is_some();
-    if unknown.is_some() {
-        return Work { obstacle: pause, ..work };
-    }
-    if has_skipped(moves) {
-        return Work { obstacle: pause.or(work.obstacle), ..work };
-    }
-    let snapshot = observed.snapshot;
-    let limits = DiskLimits::new(snapshot.disks.clone());
-    let window = Window {
-        observed,
-        sizes,
-        ledger: Ledger::new(observed.state, sizes, &limits),
-        pace: Pace::of(run),
-        max_disk_percent: run.max_disk_percent,
-        is_throttled: run.throttle.is_some(),
-        may_block_writes: run.may_block_writes,
-        repairs_only: work.is_paused,
-    };
-    let started = window.fill(moves);
-    work.is_queued |= started.is_queued;
-    if started.actions.is_empty() && !started.is_queued {
-        // A failed directory also makes the cluster less healthy, and is the more useful thing to say.
-        let has_stopped_broker = !run.baseline.down(observed).is_empty();
-        let waiting = started.obstacle.filter(|_| !work.copies.is_active);
-        work.obstacle = pause.clone().filter(|_| has_stopped_broker).or(work.obstacle).or(pause).or(waiting);
-    }
-    Work { actions: started.actions, ..work }
+    ApplyProgress { slowest: work.copies.slowest.clone(), ..progress }
 }

@@ -12,8 +12,8 @@ use alloc::{
 };
 
 use super::{
-    journal::{AGREEING, Move, SavedRate, Side, TopicRun},
-    survey::topic_of,
+    journal::{AGREEING, Move, Run, SavedRate, Side, TopicRun},
+    survey::{Position, Tracked, topic_of},
 };
 use crate::{
     cluster::BrokerId,
@@ -60,7 +60,7 @@ pub(super) fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> Clus
 }
 
 /// Sets the rates of these brokers, except those that are down, and saves the values that they replace.
-pub(super) fn set_rates(
+fn set_rates(
     saved: &mut Vec<SavedRate>,
     observed: &Observed<'_>,
     brokers: &BTreeSet<BrokerId>,
@@ -92,7 +92,7 @@ pub(super) fn set_rates(
 }
 
 /// Restores the rates that still have a value set by the run.
-pub(super) fn restore_rates(saved: &[SavedRate], observed: &Observed<'_>) -> Vec<ClusterAction> {
+fn restore_rates(saved: &[SavedRate], observed: &Observed<'_>) -> Vec<ClusterAction> {
     let is_ours = |entry: &&SavedRate| {
         let now = rate(observed, entry.broker, entry.side).flatten();
         now != entry.before && now.is_some_and(|rate| entry.ours.contains(&rate))
@@ -125,7 +125,7 @@ pub(super) fn set_list(topic: &str, name: &'static str, value: String) -> Cluste
 }
 
 /// Makes a topic's throttled replicas list the `active` partitions, and none of the run's other moves.
-pub(super) fn update_lists(
+fn update_lists(
     run: &mut TopicRun,
     observed: &Observed<'_>,
     is_active: impl Fn(i32) -> bool,
@@ -180,5 +180,47 @@ pub(super) fn update_lists(
     for entry in owned {
         let is_listed = is_active(entry.partition) || listed_still.contains(&entry.partition);
         entry.throttled = if is_listed { AGREEING } else { entry.throttled.saturating_sub(1) };
+    }
+}
+
+/// The brokers and partitions that need a throttle now.
+#[derive(Default)]
+pub(super) struct Throttled {
+    brokers: BTreeSet<BrokerId>,
+    partitions: BTreeSet<(String, i32)>,
+}
+
+impl Throttled {
+    pub(super) fn of(moves: &[Tracked<'_, '_>], has_throttle: bool) -> Self {
+        let mut throttled = Self::default();
+        for Tracked { name, entry, position, .. } in moves {
+            let copies = || !entry.from.is_empty() && !missing(&entry.to, &entry.from).is_empty();
+            if (has_throttle || entry.keeps_throttle) && *position == Position::Running && copies() {
+                throttled.brokers.extend(entry.from.iter().chain(&entry.to));
+                throttled.partitions.insert((String::from(*name), entry.partition));
+            }
+        }
+        throttled
+    }
+
+    /// Returns the actions that set these throttles, and remove the run's others.
+    pub(super) fn actions(
+        &self,
+        run: &mut Run,
+        topics: &mut [TopicRun],
+        observed: &Observed<'_>,
+        is_over: bool,
+    ) -> Vec<ClusterAction> {
+        let rates = run.throttle.map(|rate| set_rates(&mut run.rates, observed, &self.brokers, rate));
+        let mut actions = rates.unwrap_or_default();
+        for topic in topics {
+            let range = self.partitions.range((topic.name.clone(), 0)..=(topic.name.clone(), i32::MAX));
+            let active: BTreeSet<i32> = range.map(|(_, partition)| *partition).collect();
+            update_lists(topic, observed, |partition| active.contains(&partition), &mut actions);
+        }
+        if is_over {
+            actions.extend(restore_rates(&run.rates, observed));
+        }
+        actions
     }
 }
