@@ -42,6 +42,32 @@ impl Model {
         guarded(py, move || self.0.place_value(name, &request)).map(Placement::new)
     }
 
+    /// Returns the state of the cluster for `enforce`, as a dict.
+    fn enforcement_survey<'py>(
+        &self,
+        py: Python<'py>,
+        excluded: Vec<String>,
+        unreachable: Vec<i32>,
+        is_throttled: bool,
+        ignores_cluster_rule: bool,
+    ) -> PyResult<Bound<'py, PyAny>> {
+        let survey = guarded(py, move || {
+            self.0.enforcement_survey(&excluded, &unreachable, is_throttled, ignores_cluster_rule)
+        })?;
+        object_of(py, || survey)
+    }
+
+    /// Returns the next moves of `enforce`.
+    fn enforcement_plan<'py>(
+        &self,
+        py: Python<'py>,
+        request: &Bound<'_, PyAny>,
+    ) -> PyResult<Bound<'py, PyAny>> {
+        let request = value_of(request)?;
+        let planned = guarded(py, move || self.0.enforcement_plan(&request))?;
+        object_of(py, || planned)
+    }
+
     /// Returns the topics, or `None` if no input lists them.
     fn topics<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         object_of(py, || self.0.topics().map(|state| &state.topics))

@@ -3,6 +3,7 @@
 pub(super) mod apply;
 pub(super) mod create;
 pub(super) mod deploy;
+mod enforce;
 mod inputs;
 mod inspections;
 pub(super) mod lease;

@@ -14,7 +14,7 @@ from .budget import Budget
 from .connection import Connection
 from .event import EnforceEvent
 from .holds import Holds
-from .survey import Policy, Survey, published_in, with_codes
+from .survey import Policy, Survey, published_in
 
 REJECTED_SECONDS = 2
 """The first delay for a topic whose plan was rejected. It is short, because the plan may only have been stale."""
@@ -62,20 +62,18 @@ class Enforcer:
         cleanup = self.clean_up(gives_way=True)
         survey = self._survey()
         self._holds.forget_deleted(survey.topic_ids)
-        if survey.partial_view:
-            return EnforceEvent("waiting", survey.partial_view[0].message, findings=survey.partial_view)
-        if survey.violations:
-            return self._obstacle(survey) or self._correct(survey, may_move)
+        if survey.state == "partialView":
+            return EnforceEvent("waiting", survey.message, findings=survey.findings)
+        if survey.state == "violated":
+            return _obstacle(survey) or self._correct(survey, may_move)
         if cleanup is not None and cleanup.status != "cancelled":
             return EnforceEvent(
                 "waiting", f"the previous run is not cleaned up: {cleanup.message}", 0, cleanup.findings
             )
-        if survey.pending:
-            return EnforceEvent("waiting", survey.pending[0].message, len(survey.pending), survey.pending)
-        findings = (*survey.doubts, *(_throttles_left(cleanup) if cleanup else ()), *survey.podless)
-        if survey.doubts:
-            return EnforceEvent("incomplete", f"isolation is not proven: {survey.doubts[0].message}", 0, findings)
-        return EnforceEvent("compliant", "every partition follows the rules", 0, findings)
+        if survey.state == "pending":
+            return EnforceEvent("waiting", survey.message, len(survey.findings), survey.findings)
+        findings = (*survey.findings, *(_throttles_left(cleanup) if cleanup else ()))
+        return EnforceEvent("compliant" if survey.state == "compliant" else "incomplete", survey.message, 0, findings)
 
     def clean_up(self, *, gives_way: bool = False) -> ApplyStep | None:
         """Cancels an unfinished run and restores its throttles. Returns the last step, if there was a run.
@@ -113,7 +111,7 @@ class Enforcer:
         if self.has_started and not self._policy.ignore_cluster_rule:
             published = published_in(snapshot)
             self._policy = self._policy.following() if published and published.rules else self._policy
-        survey = Survey(self._policy, snapshot, unreachable)
+        survey = Survey(self._policy, snapshot, unreachable, is_throttled=self._limits["throttle"] is not None)
         if not self.has_started:
             # On a compliant cluster, a bad limit would otherwise go unnoticed until the first new topic.
             apply_step(survey.snapshot, 0, cancel=True, **self._limits)
@@ -123,10 +121,6 @@ class Enforcer:
                 self._policy = self._policy.following()
             self.has_started = True
         return survey
-
-    def _obstacle(self, survey: Survey) -> EnforceEvent | None:
-        reason = survey.obstacle(throttles=self._limits["throttle"] is not None)
-        return None if reason is None else EnforceEvent("waiting", reason, survey.violations, survey.unhealthy)
 
     def _correct(self, survey: Survey, may_move: bool) -> EnforceEvent:
         """Applies a plan. If `apply` rejects some of its topics, it plans again without them."""
@@ -154,7 +148,7 @@ class Enforcer:
             latest = self._survey()
             if latest.published != survey.published:
                 declined = EnforceEvent("waiting", "the rule or the retiring brokers have changed", survey.violations)
-            if declined := declined or self._obstacle(latest):
+            if declined := declined or _obstacle(latest):
                 return False
             self._budget.spend(step.progress.bytes)
             self._report(replace(_planned(survey, planned, step), status="moving"))
@@ -205,7 +199,7 @@ class Enforcer:
         planned = survey.plan(self._budget.capacity, held)
         reasons = [finding for findings in held.values() for finding in findings]
         reasons += [finding for finding in planned.findings if finding.severity != "info"]
-        findings = (*reasons, *survey.misplaced)
+        findings = (*reasons, *survey.findings)
         if planned.plan.partitions:
             message = "waiting for the byte budget to refill" if may_move else "the next call can move more partitions"
             return EnforceEvent("waiting", message, survey.violations, findings)
@@ -213,6 +207,12 @@ class Enforcer:
         if survey.avoided:
             message += f"; these brokers are retiring or have no pod: {', '.join(map(str, survey.avoided))}"
         return EnforceEvent("incomplete", f"some partitions cannot move: {message}", survey.violations, findings)
+
+
+def _obstacle(survey: Survey) -> EnforceEvent | None:
+    if survey.obstacle is None:
+        return None
+    return EnforceEvent("waiting", survey.obstacle, survey.violations, survey.unhealthy)
 
 
 def _planned(survey: Survey, planned: Reassigned, step: ApplyStep) -> EnforceEvent:
@@ -223,7 +223,7 @@ def _planned(survey: Survey, planned: Reassigned, step: ApplyStep) -> EnforceEve
 
 
 def _throttles_left(step: ApplyStep) -> tuple[Finding, ...]:
-    return with_codes(step.findings, "THROTTLE_LEFT_BEHIND")
+    return tuple(finding for finding in step.findings if finding.code == "THROTTLE_LEFT_BEHIND")
 
 
 def _errors(findings: Iterable[Finding], planned: Reassigned) -> dict[str, list[Finding]]:
