@@ -61,6 +61,12 @@ fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     }
 }
 
+/// Returns the upper median.
+pub(crate) fn median(mut values: Vec<i128>) -> Option<i128> {
+    values.sort_unstable();
+    values.get(values.len() / 2).copied()
+}
+
 /// Collects into a B-tree without the sort that `collect` compiles. It is slower for large inputs.
 pub(crate) trait CollectByInsertion: Iterator + Sized {
     fn collect_by_insertion<C: Default + Extend<Self::Item> + FromIterator<Self::Item>>(self) -> C {

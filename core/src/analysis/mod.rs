@@ -128,6 +128,7 @@ pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutSt
 pub(crate) use rollout::{Safeguards, canary_brokers, quorum_in_pod};
 pub use share::Share;
 pub(crate) use special_topics::{is_shared, protected_topic};
+pub(crate) use storage::affected::AffectedReplicas;
 pub(crate) use storage::hollow::{ShortReplica, ShortReplicas, hollow_in_plan, hollow_replicas, relied_on};
 pub use storage::{capacity::DiskLimits, current_use::FullestDirectory, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{

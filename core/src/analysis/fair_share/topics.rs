@@ -3,6 +3,8 @@
 
 use alloc::vec::Vec;
 
+use crate::sorting::median;
+
 /// A disk of median size gets at most this many replicas in a round, however small another disk is.
 const MAX_REPLICAS_PER_ROUND: i128 = 4;
 /// The units of one round. They are coarse, so that the rounding of shares does not change a pace.
@@ -14,10 +16,9 @@ pub(crate) struct Pace(u16);
 
 impl Pace {
     /// Returns a function from a broker's share of the data to its pace, given the shares of all brokers that compete.
-    pub(crate) fn among(mut shares: Vec<i128>) -> impl Fn(i128) -> Self {
-        shares.sort_unstable();
-        let median = shares.get(shares.len() / 2).map_or(0, |median| median / MAX_REPLICAS_PER_ROUND);
-        let reference = shares.first().map_or(1, |least| median.max(*least)).max(1);
+    pub(crate) fn among(shares: Vec<i128>) -> impl Fn(i128) -> Self {
+        let least = shares.iter().copied().min().unwrap_or(0);
+        let reference = (median(shares).unwrap_or(0) / MAX_REPLICAS_PER_ROUND).max(least).max(1);
         move |share| {
             let share = share.max(1);
             Self(((reference * ROUND + share / 2) / share).max(1).try_into().unwrap_or(u16::MAX))

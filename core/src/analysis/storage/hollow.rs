@@ -9,18 +9,16 @@
 //! | short | half of the log, or both a tenth and a segment | an info, and planners prefer other leaders |
 //! | hollow | both half and a segment | a warning, and podstripe does not elect it |
 
-use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
-use super::sizes::TopicSizes;
+use super::{affected::AffectedReplicas, sizes::TopicSizes};
 use crate::{
     analysis::{Finding, FindingCode, Severity, Sizes, Topics, located},
     cluster::BrokerId,
-    error::{listed, named},
     state::{
         BASE_BYTES, ClusterState, PartitionState, RETENTION_BYTES, Row, SEGMENT_BYTES, TopicState,
         current_logs,
     },
-    value::brief,
 };
 
 /// Kafka's default for `segment.bytes`.
@@ -103,8 +101,7 @@ pub(crate) fn relied_on<'t>(now: &PartitionState, target: &'t [BrokerId]) -> &'t
 /// The short replicas that were found.
 #[derive(Default)]
 pub(crate) struct ShortReplicas {
-    brokers: BTreeSet<BrokerId>,
-    partitions: Vec<String>,
+    replicas: AffectedReplicas,
     has_hollow: bool,
 }
 
@@ -120,27 +117,21 @@ impl ShortReplicas {
 
     /// Adds those on these brokers.
     fn add(&mut self, topic: &TopicState, sizes: TopicSizes<'_>, now: &PartitionState, brokers: &[BrokerId]) {
-        let mut short = sizes.short_replicas(topic, now);
-        short.retain(|it| brokers.contains(&it.broker));
-        if !short.is_empty() {
-            self.has_hollow |= short.iter().any(|it| it.is_hollow);
-            self.brokers.extend(short.iter().map(|it| it.broker));
-            self.partitions.push(format!("{}-{}", brief(&topic.name), now.partition));
+        for short in sizes.short_replicas(topic, now).iter().filter(|it| brokers.contains(&it.broker)) {
+            self.has_hollow |= short.is_hollow;
+            self.replicas.add(&topic.name, now.partition, short.broker);
         }
     }
 
     /// Returns a finding of this severity, or an info if none is hollow.
     pub(crate) fn finding(self, severity: Severity) -> Option<Finding> {
         let severity = if self.has_hollow { severity } else { Severity::Info };
-        let brokers = Vec::from_iter(self.brokers);
-        let message = format!(
-            "in-sync replicas of {} on {} are clearly smaller than their leaders, so electing them may lose records; rebuild them, \
-             unless only expired records are missing",
-            listed(&self.partitions),
-            named(&brokers)
-        );
-        (!brokers.is_empty())
-            .then(|| Finding::new(FindingCode::ReplicaLacksData, severity, message).with_brokers(brokers))
+        self.replicas.finding(FindingCode::ReplicaLacksData, severity, |partitions, brokers| {
+            format!(
+                "in-sync replicas of {partitions} on {brokers} are clearly smaller than their leaders, so electing them may lose \
+                 records; rebuild them, unless only expired records are missing"
+            )
+        })
     }
 }
 

@@ -1,5 +1,6 @@
 //! Replica sizes, and the disk use of each broker while a plan runs.
 
+pub(super) mod affected;
 pub(super) mod capacity;
 pub(super) mod current_use;
 mod directories;

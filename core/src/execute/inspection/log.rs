@@ -141,8 +141,7 @@ impl Answers<'_> {
 
     /// Returns whether the size limit may explain what a replica has deleted.
     fn is_full(&self, broker: BrokerId) -> bool {
-        self.retention.bytes < u64::MAX
-            && self.bytes(broker).is_none_or(|bytes| bytes >= self.retention.bytes)
+        self.retention.is_full(self.bytes(broker)).unwrap_or(true)
     }
 }
 

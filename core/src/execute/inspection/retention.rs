@@ -26,7 +26,7 @@ const CHECK_INTERVAL_MILLIS: u64 = 300_000;
 #[derive(Clone, Copy)]
 pub(super) struct Retention {
     millis: u64,
-    pub(super) bytes: u64,
+    bytes: u64,
     /// The most bytes that a log keeps before its start offset.
     pub(super) segment_bytes: u64,
     pub(super) is_compacted: bool,
@@ -45,6 +45,11 @@ impl Retention {
     /// Returns whether replicas can differ greatly in size just because each cleans its log in its own time.
     pub(super) const fn is_volatile(&self) -> bool {
         self.is_compacted || self.millis < 2 * CHECK_INTERVAL_MILLIS
+    }
+
+    /// Returns whether a log has reached the size limit, or `None` if that depends on an unknown size.
+    pub(super) fn is_full(&self, bytes: Option<u64>) -> Option<bool> {
+        Some(self.bytes < u64::MAX && bytes? >= self.bytes)
     }
 
     /// Returns whether either limit is lower than the other's.

@@ -3,12 +3,7 @@
 //! It takes two rounds. The first reads the brokers' default limits, because a snapshot shows those of an arbitrary
 //! broker. The second asks each leader for a record that it must keep. A replica whose log starts later has lost it.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    format,
-    string::String,
-    vec::Vec,
-};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     configs::Configs,
@@ -19,12 +14,11 @@ use super::{
     work::{InspectionWork, PartitionToInspect, TopicToInspect},
 };
 use crate::{
-    analysis::{Finding, FindingCode, Severity, leader_of, relied_on},
+    analysis::{AffectedReplicas, Finding, FindingCode, Severity, leader_of, relied_on},
     cluster::BrokerId,
-    error::{listed, named},
     execute::observed::{Observed, partition},
+    sorting::CollectByInsertion as _,
     state::{Row, TopicState},
-    value::brief,
 };
 
 /// The state of the comparison.
@@ -95,26 +89,27 @@ fn by_topic<'a>(handovers: &'a [Handover<'a>]) -> impl Iterator<Item = &'a [Hand
 
 /// Reports the successors that would keep less than their leaders, and those for which that is unknown.
 fn compare_retentions(handovers: &[Handover<'_>], limits: &Limits) -> Vec<Finding> {
-    let (mut shorter, mut unknown) = (Affected::default(), Affected::default());
+    let mut shorter = AffectedReplicas::default();
+    let mut unknown = AffectedReplicas::default();
     for handover in handovers {
         let kept = limits.on(handover.leader, handover.topic);
         for &id in &handover.successors {
-            if !limits.configs.has(handover.leader) || !limits.configs.has(id) {
-                unknown.add(id, handover);
+            if !limits.knows(handover.leader) || !limits.knows(id) {
+                unknown.add(&handover.topic.name, handover.partition, id);
             } else if let Some(kept) = kept
                 && limits.on(id, handover.topic).is_none_or(|own| own.is_shorter_than(&kept))
             {
-                shorter.add(id, handover);
+                shorter.add(&handover.topic.name, handover.partition, id);
             }
         }
     }
     let mut findings = Vec::new();
     let problem =
         "its broker's default retention is shorter than the leader's, so records would expire sooner";
-    findings.extend(shorter.finding(FindingCode::RetentionShorter, Severity::Warning, problem));
+    findings.extend(finding(shorter, FindingCode::RetentionShorter, Severity::Warning, problem));
     let problem =
         "its retention was not checked: the configs of its broker or of the leader could not be read";
-    findings.extend(unknown.finding(FindingCode::PartialView, Severity::Warning, problem));
+    findings.extend(finding(unknown, FindingCode::PartialView, Severity::Warning, problem));
     findings
 }
 
@@ -131,21 +126,22 @@ fn compare_logs(
             answers.entry((&replica.topic, replica.partition)).or_default().push((answer.broker, replica));
         }
     }
-    let (mut findings, mut unknown) = (Vec::new(), Affected::default());
+    let mut findings = Vec::new();
+    let mut unknown = AffectedReplicas::default();
     for handovers in by_topic(handovers) {
         let Some(Handover { topic, .. }) = handovers.first() else { continue };
-        let mut lost = Affected::default();
+        let mut lost = AffectedReplicas::default();
         for handover in handovers {
             let kept = limits.on(handover.leader, topic);
             let replicas = answers.get(&(topic.name.as_str(), handover.partition));
             let answer_of = |broker: BrokerId| replica_on(replicas?, broker);
             for &id in &handover.followers {
                 match gap_of(answer_of(id), answer_of(handover.leader), kept, round.at_millis) {
-                    Some(Gap::Lost) => lost.add(id, handover),
+                    Some(Gap::Lost) => lost.add(&handover.topic.name, handover.partition, id),
                     Some(Gap::Absent) => {}
                     // Otherwise, the limits may be those of the broker that has lost the records.
-                    Some(Gap::Expired) if limits.configs.has(handover.leader) => {}
-                    Some(Gap::Expired) | None => unknown.add(id, handover),
+                    Some(Gap::Expired) if limits.knows(handover.leader) => {}
+                    Some(Gap::Expired) | None => unknown.add(&handover.topic.name, handover.partition, id),
                 }
             }
         }
@@ -156,11 +152,11 @@ fn compare_logs(
         );
         let is_accepted = accepted.iter().any(|change| accepts_loss_in(change, &topic.name));
         let severity = if is_accepted { Severity::Warning } else { Severity::Error };
-        let finding = lost.finding(FindingCode::ReplicaLacksData, severity, &problem);
+        let finding = finding(lost, FindingCode::ReplicaLacksData, severity, &problem);
         findings.extend(finding.map(|it| it.with_topic(&topic.name)));
     }
     let problem = "it may lack records: it or its leader did not answer, or its log starts later and the retention is uncertain";
-    findings.extend(unknown.finding(FindingCode::PartialView, Severity::Warning, problem));
+    findings.extend(finding(unknown, FindingCode::PartialView, Severity::Warning, problem));
     findings
 }
 
@@ -185,7 +181,7 @@ fn gap_of(
         return Some(Gap::Absent);
     }
     let kept = kept?;
-    let is_full = kept.bytes < u64::MAX && own.bytes? >= kept.bytes;
+    let is_full = kept.is_full(own.bytes)?;
     let is_kept = leader.record_millis.is_some_and(|timestamp| kept.keeps(timestamp, now_millis));
     let is_missing = leader.record_offset.is_some_and(|offset| offset < start);
     Some(if is_kept && is_missing && !is_full { Gap::Lost } else { Gap::Expired })
@@ -193,8 +189,9 @@ fn gap_of(
 
 /// Answers what each broker keeps of a topic.
 struct Limits {
-    retentions: Retentions,
-    configs: Configs,
+    by_broker: BTreeMap<BrokerId, Retentions>,
+    /// For a broker whose defaults are unknown, the snapshot's values apply.
+    as_stated: Retentions,
 }
 
 impl Limits {
@@ -205,11 +202,17 @@ impl Limits {
                 configs.insert(answer.broker, values);
             }
         }
-        Self { retentions: Retentions::of_brokers(&configs), configs }
+        let all = Retentions::of_brokers(&configs);
+        let by_broker = configs.brokers().map(|id| (id, all.on(&configs, id))).collect_by_insertion();
+        Self { by_broker, as_stated: Retentions::of_brokers(&Configs::default()) }
+    }
+
+    fn knows(&self, broker: BrokerId) -> bool {
+        self.by_broker.contains_key(&broker)
     }
 
     fn on(&self, broker: BrokerId, topic: &TopicState) -> Option<Retention> {
-        self.retentions.on(&self.configs, broker).of(topic)
+        self.by_broker.get(&broker).unwrap_or(&self.as_stated).of(topic)
     }
 
     /// Returns the requests for the partitions of one topic.
@@ -232,29 +235,13 @@ impl Limits {
     }
 }
 
-/// The replicas that have one problem.
-#[derive(Default)]
-struct Affected {
-    brokers: BTreeSet<BrokerId>,
-    partitions: Vec<String>,
-}
-
-impl Affected {
-    fn add(&mut self, broker: BrokerId, handover: &Handover<'_>) {
-        self.brokers.insert(broker);
-        let name = format!("{}-{}", brief(&handover.topic.name), handover.partition);
-        if self.partitions.last() != Some(&name) {
-            self.partitions.push(name);
-        }
-    }
-
-    fn finding(self, code: FindingCode, severity: Severity, problem: &str) -> Option<Finding> {
-        let brokers = Vec::from_iter(self.brokers);
-        let message = format!(
-            "{}: a replica on {} may become the leader, but {problem}",
-            listed(&self.partitions),
-            named(&brokers)
-        );
-        (!brokers.is_empty()).then(|| Finding::new(code, severity, message).with_brokers(brokers))
-    }
+fn finding(
+    replicas: AffectedReplicas,
+    code: FindingCode,
+    severity: Severity,
+    problem: &str,
+) -> Option<Finding> {
+    replicas.finding(code, severity, |partitions, brokers| {
+        format!("{partitions}: a replica on {brokers} may become the leader, but {problem}")
+    })
 }

@@ -17,6 +17,7 @@ use crate::{
         dense::{Index, Table as _},
         pools::Pool,
     },
+    sorting::median,
 };
 
 /// Why a broker is used only if the rules and racks leave no other, from the mildest reason to the worst.
@@ -62,11 +63,6 @@ impl Range {
         let Self { lowest, highest } = range.unwrap_or(Self { lowest: prospect.now, highest: prospect.then });
         Self { lowest: lowest.min(prospect.now), highest: highest.max(prospect.then) }
     }
-}
-
-fn median(mut levels: Vec<i128>) -> Option<i128> {
-    levels.sort_unstable();
-    levels.get(levels.len() / 2).copied()
 }
 
 impl ClusterLoad<'_> {
