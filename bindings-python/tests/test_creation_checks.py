@@ -104,6 +104,12 @@ def test_apply_splits_what_exceeds_one_request():
     assert sum(1 + len(it.configs or ()) + len(it.assignment) for it in actions) <= 10_000
 
 
+def test_a_min_isr_costs_two_records():
+    cluster = load(snapshot(brokers_in("abc"), TOPICS))
+    for config, expected in [("x", []), ("min.insync.replicas", [("REQUEST_TOO_LARGE", "warning")])]:
+        assert serious(cluster.validate(cluster.place([Topic("t", 9998, 1, configs={config: 1})]))) == expected
+
+
 def test_kafkas_own_answer_rejects_a_plan():
     step = stepped(plan("t", [1]), failures=[{"topic": "t", "error": "POLICY_VIOLATION: no"}])
     assert (step.status, step.journal) == ("rejected", None)

@@ -79,6 +79,14 @@ def test_the_largest_topic_goes_first_in_place_of_its_validation(errors, status,
     assert step.progress.done == {"done": 11, "rejected": 0, "stopped": 10}[status]
 
 
+def test_a_request_leaves_room_for_the_second_record_of_each_min_isr(monkeypatch, tmp_path):
+    kafka = Controller(monkeypatch)
+    plan = kafka.plan(**{f"t{at}": 96 for at in range(101)})
+    kafka.apply(plan, tmp_path, topic_configs={"min.insync.replicas": "1"}, dry_run=True)
+    # Each topic takes 100 records.
+    assert [len(names) for _, *names in kafka.requests] == [100, 1]
+
+
 def test_a_quota_is_waited_out_and_named(monkeypatch, tmp_path):
     kafka = Controller(monkeypatch, a=[THROTTLED, 0, THROTTLED], b=[THROTTLED])
     assert kafka.apply(kafka.plan(a=1, b=9), tmp_path).status == "done"

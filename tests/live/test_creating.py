@@ -179,3 +179,11 @@ def test_a_file_that_exceeds_one_request_is_created(shell, admin):
         assert shell.json(PLACE)["topics"] == []
     finally:
         delete_many(shell, admin, [name for name in admin.list_topics() if name[0] == "t"])
+
+
+def test_topics_that_set_their_min_isr_fit_the_controllers_limit(shell):
+    configs = {"min.insync.replicas": 2}
+    declared = [{"name": f"t{at}", "partitions": 24, "replicas": 3, "configs": configs} for at in range(400)]
+    (shell.folder / "topics.json").write_text(json.dumps(declared))
+    shell(f"podstripe place {AT} --topics-file topics.json --save plan.json")
+    assert "create 400 topics" in shell(f"{APPLY} --dry-run")

@@ -171,7 +171,9 @@ pub(super) fn check_creations<'c>(
 /// Returns the number of metadata records that a creation writes.
 fn records(creation: &Creation<'_>) -> usize {
     let is_new = creation.rows.first().is_some_and(|row| row.partition == 0);
-    creation.rows.len() + if is_new { 1 + creation.details.configs.len() } else { 0 }
+    // With eligible leader replicas, setting the min ISR also writes a record that clears them.
+    let configs = creation.details.configs.len() + usize::from(own_min_isr(creation).is_some());
+    creation.rows.len() + if is_new { 1 + configs } else { 0 }
 }
 
 /// Returns the topic's own min ISR if it sets one, which is `None` if the value is invalid.

@@ -18,7 +18,7 @@ use crate::{
 };
 
 const MAX_TOPICS: usize = 200;
-/// The rest of the controller's limit is for the configs that a driver adds.
+/// The rest of the controller's limit is for the configs that a driver adds, and the second record of each min ISR.
 const MAX_CONFIGS: usize = 2 * MAX_TOPIC_CONFIGS;
 /// The most topics that the summary of a run describes one by one.
 const MOST_DESCRIBED: usize = 3;

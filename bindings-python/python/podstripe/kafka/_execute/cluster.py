@@ -32,7 +32,7 @@ PAUSE_SECONDS = 1.0
 LAG_SECONDS = 15
 """How long a broker may take to show what the controller has done."""
 REQUEST_RECORDS = 10_000
-"""The most topics, configs and partitions that the controller accepts in one request."""
+"""The most records that the controller writes for one request: one for each topic, config and partition."""
 
 DESCRIBE = "Describe on the cluster and all topics"
 PERMISSIONS = {
@@ -129,7 +129,7 @@ class Cluster:
 
         A missing permission is an error, or with `warn` a warning.
         """
-        batch = next(_requests(creations, len(self.topic_configs)))
+        batch = next(_requests(creations, self.topic_configs))
         send = partial(actions.create_topics, configs=self.topic_configs)
         sender = partial(
             send if batch[0].kind == "createTopic" else actions.add_partitions, validate_only=validate_only
@@ -145,7 +145,7 @@ class Cluster:
         self, creations: Sequence[ClusterAction], warn: Callable[[str], None] | None = None
     ) -> list[dict[str, Any]]:
         """Has Kafka check the creations of a plan that also moves replicas, and returns those that it rejects."""
-        batches = _requests(creations, len(self.topic_configs))
+        batches = _requests(creations, self.topic_configs)
         errors = (error for batch in batches for error in self.create(batch, True, warn)[1].items())
         return [{"topic": topic, "error": described(error)} for topic, error in errors if not is_transient(error)]
 
@@ -237,13 +237,15 @@ def _listed(
     return list(send(admin, batch))
 
 
-def _requests(creations: Sequence[ClusterAction], shared_configs: int) -> Iterator[list[ClusterAction]]:
+def _requests(creations: Sequence[ClusterAction], shared_configs: Collection[str]) -> Iterator[list[ClusterAction]]:
     """Yields the creations in lists of one kind that each fit one request."""
     for _, same in groupby(sorted(creations, key=lambda it: it.kind), lambda it: it.kind):
         batch: list[ClusterAction] = []
         records = 0
         for action in same:
-            own = 1 + shared_configs + len(action.configs or ()) + len(action.assignment)
+            configs = {*shared_configs, *(action.configs or ())}
+            # With eligible leader replicas, setting the min ISR also writes a record that clears them.
+            own = 1 + len(configs) + ("min.insync.replicas" in configs) + len(action.assignment)
             if batch and records + own > REQUEST_RECORDS:
                 yield batch
                 batch, records = [], 0
