@@ -7,7 +7,7 @@ from test_balance import brokers_in, snapshot
 from test_fair_shares import codes
 from test_troubled_brokers import reorder
 
-from podstripe import apply_step
+from podstripe import apply_step, load
 
 HOUR = 3_600_000
 WEEK = 168 * HOUR
@@ -120,3 +120,21 @@ def test_a_resumed_run_is_compared_again_and_can_still_be_cancelled():
 def test_nothing_is_asked_of_an_older_driver_or_for_a_leader_that_stays():
     assert apply_step(cluster({}), 0, plan=reorder([2, 1, 3]), first=True).status == "confirm"
     assert apply_step(cluster({}), 0, plan=reorder([1, 3, 2]), first=True, inspections=[]).status == "confirm"
+
+
+@pytest.mark.parametrize(
+    ("name", "configs", "is_reported"),
+    [
+        ("orders-topic", {"confluent.tier.enable": "false"}, True),
+        ("orders", {"confluent.tier.enable": "true"}, False),
+        ("shop-join-subscription-registration-topic", {}, False),
+        ("shop-join-subscription-response-topic", {}, False),
+        ("shop-KTABLE-FK-JOIN-SUBSCRIPTION-REGISTRATION-0000000006-topic", {}, False),
+        ("shop-KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-0000000014-topic", {}, False),
+    ],
+)
+def test_tiering_and_the_purges_of_streams_explain_a_small_replica(name, configs, is_reported):
+    facts = json.loads(snapshot(brokers_in("abca"), {name: [([1, 2, 3], 9_000_000_001)]}))
+    facts["topics"][0]["configs"] |= configs
+    before, _, after = json.dumps(facts).rpartition("9000000001")
+    assert ("REPLICA_LACKS_DATA" in codes(load(f"{before}1{after}").audit())) == is_reported

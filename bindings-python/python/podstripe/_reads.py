@@ -32,6 +32,7 @@ TOPIC_CONFIGS: Final = [
     "cleanup.policy",
     "compression.type",
     "confluent.placement.constraints",
+    "confluent.tier.enable",
     "min.insync.replicas",
     "remote.storage.enable",
     "retention.bytes",

@@ -7,6 +7,7 @@ export const TOPIC_CONFIGS = /** @type {const} */ ([
   "cleanup.policy",
   "compression.type",
   "confluent.placement.constraints",
+  "confluent.tier.enable",
   "min.insync.replicas",
   "remote.storage.enable",
   "retention.bytes",

@@ -3,6 +3,7 @@
 pub(crate) const CLEANUP_POLICY: &str = "cleanup.policy";
 pub(crate) const COMPRESSION: &str = "compression.type";
 pub(crate) const CONSTRAINTS: &str = "confluent.placement.constraints";
+pub(crate) const CONFLUENT_TIERING: &str = "confluent.tier.enable";
 pub(crate) const MIN_ISR: &str = "min.insync.replicas";
 pub(crate) const REMOTE_STORAGE: &str = "remote.storage.enable";
 pub(crate) const RETENTION_BYTES: &str = "retention.bytes";
@@ -12,10 +13,11 @@ pub(crate) const THROTTLED_REPLICAS: [&str; 2] =
     ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"];
 
 /// Every topic config that a result depends on. Live readers ask for these, and redaction keeps them.
-pub(crate) const USED_TOPIC_CONFIGS: [&str; 9] = [
+pub(crate) const USED_TOPIC_CONFIGS: [&str; 10] = [
     CLEANUP_POLICY,
     COMPRESSION,
     CONSTRAINTS,
+    CONFLUENT_TIERING,
     MIN_ISR,
     REMOTE_STORAGE,
     RETENTION_BYTES,

@@ -3,7 +3,10 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
-use super::{CLEANUP_POLICY, Plan, PlanEntry, REMOTE_STORAGE, Row, USED_TOPIC_CONFIGS, missing};
+use super::{
+    CLEANUP_POLICY, Plan, PlanEntry, REMOTE_STORAGE, Row, USED_TOPIC_CONFIGS,
+    config_names::CONFLUENT_TIERING, missing,
+};
 use crate::{cluster::BrokerId, sorting::OrderBy as _};
 
 /// The topics of a cluster, in input order.
@@ -232,12 +235,24 @@ impl ClusterState {
 impl TopicState {
     /// Returns whether the configs show that the topic uses tiered storage.
     pub(crate) fn is_tiered(&self) -> bool {
-        self.config(REMOTE_STORAGE).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
+        self.is_enabled(REMOTE_STORAGE)
+    }
+
+    /// Like [`is_tiered`](Self::is_tiered), but includes Confluent's tiering, whose replication is not modelled.
+    pub(crate) fn drops_local_segments(&self) -> bool {
+        self.is_tiered() || self.is_enabled(CONFLUENT_TIERING)
+    }
+
+    fn is_enabled(&self, config: &str) -> bool {
+        self.config(config).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
     }
 
     /// Returns whether its name shows that Kafka Streams deletes its records once they are processed.
     pub(crate) fn is_purged_by_streams(&self) -> bool {
-        self.name.ends_with("-repartition")
+        // A foreign-key join has two such topics. Without a name, it numbers them.
+        let suffixes = ["-repartition", "-subscription-registration-topic", "-subscription-response-topic"];
+        suffixes.iter().any(|suffix| self.name.ends_with(suffix))
+            || self.name.ends_with("-topic") && self.name.contains("-KTABLE-FK-JOIN-SUBSCRIPTION-")
     }
 
     /// Returns whether the configs show that the topic is compacted.

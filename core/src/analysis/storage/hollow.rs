@@ -41,7 +41,7 @@ const fn is_smaller(own: u64, whole: u64) -> bool {
 /// Returns whether a healthy replica can be this small, however large the others are.
 fn is_cleaned_down_to(topic: &TopicState, bytes: u64) -> bool {
     let limit: Option<u64> = topic.config(RETENTION_BYTES).and_then(|it| it.parse().ok());
-    topic.is_tiered()
+    topic.drops_local_segments()
         || topic.is_compacted()
         || topic.is_purged_by_streams()
         || limit.is_some_and(|limit| bytes >= limit)

@@ -160,7 +160,7 @@ impl Retentions {
             retention.millis = self.millis.applied_to(topic.any_config(RETENTION_MILLIS))?;
             retention.bytes = self.bytes.applied_to(topic.any_config(RETENTION_BYTES))?;
         }
-        let is_opaque = topic.is_tiered() || retention.is_compacted && retention.millis < u64::MAX;
+        let is_opaque = topic.drops_local_segments() || retention.is_compacted && retention.millis < u64::MAX;
         (!is_opaque && topic.name != PROBE_TOPIC && retention.millis > LIFETIME_MILLIS).then_some(retention)
     }
 }

@@ -285,7 +285,7 @@ fn records_that_a_limit_or_a_client_explains_are_not_lost() {
         brokers.logs.insert((partition, broker), log);
     }
     let hole = |it: &mut Brokers| set(it, 3, 5, Log { bytes: 500_000, ..Log::from(0) });
-    let cases: [Case; 15] = [
+    let cases: [Case; 16] = [
         ("a follower deletes expired records", &[], |it| set(it, 3, 5, Log::from(100)), false),
         ("and one more", &[], |it| set(it, 3, 5, Log::from(101)), true),
         ("the leader deletes expired records", &[], |it| set(it, 3, 4, Log::from(100)), false),
@@ -324,6 +324,7 @@ fn records_that_a_limit_or_a_client_explains_are_not_lost() {
             |it| set(it, 3, 5, Log::from(900)),
             true,
         ),
+        ("Confluent's tiering", &[("confluent.tier.enable", "true")], hole, false),
         ("tiering", &[("remote.storage.enable", "true")], hole, false),
         (
             "a topic's own short retention",
