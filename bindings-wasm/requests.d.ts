@@ -140,6 +140,11 @@ export interface ApplyStepRequest {
   retiring?: readonly number[] | string | null;
   /** Brokers that lead only if no other replica can, besides those that the inputs record. */
   demoted?: readonly number[] | string | null;
+  /**
+   * The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a
+   * topic that is not listed, a retention that equals some broker's default is taken as inherited.
+   */
+  topicOverrides?: Readonly<Record<string, readonly string[]>> | null;
 }
 
 export interface AssignPartitionsRequest {
@@ -471,6 +476,11 @@ export interface DeployStepRequest {
   inspections?: readonly Inspection[] | null;
   /** The dangerous changes that are intended: the name of a broker config, `records`, or `records:` and a topic. */
   acceptChanges?: readonly string[] | null;
+  /**
+   * The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a
+   * topic that is not listed, a retention that equals some broker's default is taken as inherited.
+   */
+  topicOverrides?: Readonly<Record<string, readonly string[]>> | null;
 }
 
 export interface DiffOptions {
@@ -978,6 +988,11 @@ export interface ProbeStepRequest {
   inspections?: readonly Inspection[] | null;
   /** The dangerous changes that are intended: the name of a broker config, `records`, or `records:` and a topic. */
   acceptChanges?: readonly string[] | null;
+  /**
+   * The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a
+   * topic that is not listed, a retention that equals some broker's default is taken as inherited.
+   */
+  topicOverrides?: Readonly<Record<string, readonly string[]>> | null;
 }
 
 export interface ProbeVerdictRequest {

@@ -8,6 +8,7 @@ from test_fair_shares import codes
 from test_troubled_brokers import reorder
 
 from podstripe import apply_step, load
+from podstripe.kafka._execute.observer import _overrides_in
 
 HOUR = 3_600_000
 WEEK = 168 * HOUR
@@ -80,6 +81,19 @@ def test_only_a_record_that_must_be_kept_counts_as_lost(case, expected):
     step = first_step(**case)
     assert {code: severity for code, severity in codes(step).items() if severity != "info"} == expected
     assert step.status == ("rejected" if "error" in expected.values() else "confirm")
+
+
+def test_the_stated_source_decides_whether_a_retention_is_inherited():
+    case = {"starts": {2: 176}, "configs": {"retention.ms": 24 * HOUR}}
+    for hours in ({}, {4: 24}):
+        assert first_step(**case, hours=hours, topic_overrides={"t": ["retention.ms"]}).verdict == "fine"
+        assert codes(first_step(**case, hours=hours, topic_overrides={"t": []})).items() >= LOST.items()
+
+
+def test_the_driver_passes_only_the_sources_that_kafka_states():
+    sources = {"own": "DYNAMIC_TOPIC_CONFIG", "inherited": "STATIC_BROKER_CONFIG", "unknown": "UNKNOWN"}
+    configs = {topic: {"retention.ms": {"value": "1", "config_source": source}} for topic, source in sources.items()}
+    assert _overrides_in(configs | {"denied": {}}) == {"own": ["retention.ms"], "inherited": []}
 
 
 def test_a_snapshot_from_the_bad_broker_does_not_excuse_its_loss():

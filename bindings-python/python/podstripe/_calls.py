@@ -1467,6 +1467,7 @@ def apply_step(
     accept_changes: Sequence[str] | None = None,
     retiring: IdsLike | None = None,
     demoted: IdsLike | None = None,
+    topic_overrides: Mapping[str, Sequence[str]] | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -1509,6 +1510,8 @@ def apply_step(
         accept_changes: The losses of records to accept: `records`, or `records:` and a topic.
         retiring: Brokers that get neither replicas nor leaders, besides those that the inputs record.
         demoted: Brokers that lead only if no other replica can, besides those that the inputs record.
+        topic_overrides: The names of the configs that each topic of the snapshot sets itself, by the source that Kafka
+            states. For a topic that is not listed, a retention that equals some broker's default is taken as inherited.
     """
     result: ApplyStep = call("applyStep", locals())
     return result
@@ -1560,6 +1563,7 @@ def deploy_step(
     inspects_brokers: bool | None = None,
     inspections: Sequence[Mapping[str, Any]] | None = None,
     accept_changes: Sequence[str] | None = None,
+    topic_overrides: Mapping[str, Sequence[str]] | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -1618,6 +1622,8 @@ def deploy_step(
         inspections: The answers to `inspecting` since the previous step.
         accept_changes: The dangerous changes that are intended: the name of a broker config, `records`, or `records:`
             and a topic.
+        topic_overrides: The names of the configs that each topic of the snapshot sets itself, by the source that Kafka
+            states. For a topic that is not listed, a retention that equals some broker's default is taken as inherited.
     """
     result: DeployStep = call("deployStep", locals())
     return result
@@ -1646,6 +1652,7 @@ def probe_step(
     inspects_brokers: bool | None = None,
     inspections: Sequence[Mapping[str, Any]] | None = None,
     accept_changes: Sequence[str] | None = None,
+    topic_overrides: Mapping[str, Sequence[str]] | None = None,
 ) -> ProbeStep:
     """Return the next step of comparing the canary brokers with the others. Changes nothing.
 
@@ -1677,6 +1684,8 @@ def probe_step(
         inspections: The answers to `inspecting` since the previous step.
         accept_changes: The dangerous changes that are intended: the name of a broker config, `records`, or `records:`
             and a topic.
+        topic_overrides: The names of the configs that each topic of the snapshot sets itself, by the source that Kafka
+            states. For a topic that is not listed, a retention that equals some broker's default is taken as inherited.
     """
     result: ProbeStep = call("probeStep", locals())
     return result

@@ -29,11 +29,16 @@ pub(super) struct Observed<'a> {
     by_id: BTreeMap<BrokerId, &'a Broker>,
     live: BrokerIndex,
     pub(super) throttles: BTreeMap<BrokerId, &'a BrokerThrottle>,
+    /// The configs that each topic sets itself, where the driver has said so.
+    overrides: &'a BTreeMap<String, Vec<String>>,
 }
 
 impl<'a> Observed<'a> {
     /// Fails unless the snapshot has brokers, and topics with their ISR.
-    pub(super) fn new(snapshot: &'a Snapshot) -> Result<Self, Error> {
+    pub(super) fn new(
+        snapshot: &'a Snapshot,
+        overrides: &'a BTreeMap<String, Vec<String>>,
+    ) -> Result<Self, Error> {
         let brokers = snapshot.brokers.as_deref().filter(|brokers| !brokers.is_empty());
         let brokers = brokers.ok_or_else(|| nothing("cluster", "broker"))?;
         let state = snapshot.topics.as_ref().filter(|state| state.shows_isr()).ok_or_else(|| {
@@ -42,6 +47,7 @@ impl<'a> Observed<'a> {
         })?;
         Ok(Self {
             snapshot,
+            overrides,
             brokers,
             state,
             topics: topics_of(state),
@@ -54,6 +60,11 @@ impl<'a> Observed<'a> {
 
     pub(super) fn is_live(&self, broker: BrokerId) -> bool {
         self.live.place(broker).is_some()
+    }
+
+    /// Returns whether a topic has a config from its broker's defaults, or `None` if the source is unknown.
+    pub(super) fn inherits(&self, topic: &TopicState, config: &str) -> Option<bool> {
+        Some(self.overrides.get(&topic.name)?.iter().all(|name| name != config))
     }
 
     pub(super) fn status(&self, broker: BrokerId) -> BrokerStatus {

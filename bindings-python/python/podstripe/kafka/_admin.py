@@ -131,6 +131,7 @@ class ConfigResource(Protocol):
 
 class Config(TypedDict):
     value: str | None
+    config_source: str
 
 
 class Configs(TypedDict, total=False):

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, saved_plan_from},
-    inspections::{accepted_from, inspections_from},
+    inspections::{TOPIC_OVERRIDES, accepted_from, inspections_from, overrides_from},
 };
 use crate::{
     api::request::{
@@ -69,6 +69,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         CREATED,
         INSPECTED,
         parts::MARKS,
+        TOPIC_OVERRIDES,
     ],
     required: &["cluster", "now"],
 };
@@ -109,6 +110,7 @@ impl ApplyRequest {
                 created: object.get("created")?.as_ref().map(counts_from).transpose()?,
                 inspections: object.get("inspections")?.map(|_| inspections_from(&object)).transpose()?,
                 accept_changes: accepted_from(&object)?,
+                topic_overrides: overrides_from(&object)?,
             })
         })
     }

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from},
-    inspections::{self, accepted_from, inspections_from},
+    inspections::{self, TOPIC_OVERRIDES, accepted_from, inspections_from, overrides_from},
     offsets::{self, disregard_from, memory_from, readings_from},
     probe::{samples_from, thresholds_from},
 };
@@ -86,6 +86,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         offsets::FIELDS,
         offsets::DISREGARD,
         inspections::FIELDS,
+        TOPIC_OVERRIDES,
     ],
     required: &["cluster", "now", "build"],
 };
@@ -153,6 +154,7 @@ impl DeployRequest {
                 inspects_brokers: object.flag_or("inspectsBrokers", false)?,
                 inspections: inspections_from(&object)?,
                 accept_changes: accepted_from(&object)?,
+                topic_overrides: overrides_from(&object)?,
             })
         })
     }

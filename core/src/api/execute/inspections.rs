@@ -26,6 +26,24 @@ pub(super) const FIELDS: &[Declared] = fields! {
     accept_changes: "names",
 };
 
+pub(super) const TOPIC_OVERRIDES: &[Declared] = fields! {
+    /// The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a topic
+    /// that is not listed, a retention that equals some broker's default is taken as inherited.
+    topic_overrides: "namesByTopic",
+};
+
+/// Reads `topicOverrides`.
+pub(super) fn overrides_from(object: &Object<'_>) -> Result<BTreeMap<String, Vec<String>>, Error> {
+    let mut overrides = BTreeMap::new();
+    let Some(field) = object.get("topicOverrides")? else { return Ok(overrides) };
+    for (topic, names) in field.entries("config names by topic", MAX_TOPICS)? {
+        let names = names.list("config names", MAX_CONFIGS)?;
+        let names = names.map(|name| name.text("a config's name", MAX_NAME_BYTES).map(String::from));
+        overrides.insert(topic.into(), names.collect::<Result<_, _>>()?);
+    }
+    Ok(overrides)
+}
+
 /// Reads `acceptChanges`.
 pub(super) fn accepted_from(object: &Object<'_>) -> Result<Vec<String>, Error> {
     let Some(field) = object.get("acceptChanges")? else { return Ok(Vec::new()) };

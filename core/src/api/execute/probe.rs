@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use super::{
     inputs::{OBSERVATION, cluster_from, now_from},
-    inspections::{self, accepted_from, inspections_from},
+    inspections::{self, TOPIC_OVERRIDES, accepted_from, inspections_from, overrides_from},
     offsets::{self, disregard_from, memory_from, readings_from},
 };
 use crate::{
@@ -95,6 +95,7 @@ pub(crate) const STEP: Signature = Signature {
         BASELINE_FIELDS,
         offsets::DISREGARD,
         inspections::FIELDS,
+        TOPIC_OVERRIDES,
     ],
     required: &["cluster", "now"],
 };
@@ -155,6 +156,7 @@ impl ProbeRequest {
                 inspects_brokers: object.flag_or("inspectsBrokers", false)?,
                 inspections: inspections_from(&object)?,
                 accept_changes: accepted_from(&object)?,
+                topic_overrides: overrides_from(&object)?,
             })
         })
     }

@@ -60,6 +60,9 @@ pub struct ApplyRequest {
     pub inspections: Option<Vec<Inspection>>,
     /// The losses of records to accept: `records`, or `records:` and a topic.
     pub accept_changes: Vec<String>,
+    /// The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a topic
+    /// that is not listed, a retention that equals some broker's default is taken as inherited.
+    pub topic_overrides: BTreeMap<String, Vec<String>>,
 }
 
 impl ApplyRequest {
@@ -88,6 +91,7 @@ impl ApplyRequest {
             created: None,
             inspections: None,
             accept_changes: Vec::new(),
+            topic_overrides: BTreeMap::new(),
         }
     }
 }

@@ -36,7 +36,7 @@ use crate::{
 /// `CONFLICTING_POD_RULES`.
 pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
     let cluster = request.cluster.without_probe_topic();
-    let observed = Observed::new(&cluster)?;
+    let observed = Observed::new(&cluster, &request.topic_overrides)?;
     if request.max_disk_percent.is_some()
         && request.journal.as_ref().is_none_or(|journal| journal.0.max_disk_percent.is_none())
         && request.cluster.disks.is_empty()

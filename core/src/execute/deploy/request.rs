@@ -96,6 +96,9 @@ pub struct DeployRequest {
     pub inspections: Vec<Inspection>,
     /// The dangerous changes that are intended: the name of a broker config, `records`, or `records:` and a topic.
     pub accept_changes: Vec<String>,
+    /// The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a topic
+    /// that is not listed, a retention that equals some broker's default is taken as inherited.
+    pub topic_overrides: BTreeMap<String, Vec<String>>,
 }
 
 impl DeployRequest {
@@ -143,6 +146,7 @@ impl DeployRequest {
             inspects_brokers: false,
             inspections: Vec::new(),
             accept_changes: Vec::new(),
+            topic_overrides: BTreeMap::new(),
         }
     }
 

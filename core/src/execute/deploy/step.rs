@@ -44,7 +44,7 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
     let cluster = request.cluster.without_probe_topic();
     let view = match why_unreadable(&cluster) {
         Some(why) => Err(why),
-        None => Ok(Observed::new(&cluster)?),
+        None => Ok(Observed::new(&cluster, &request.topic_overrides)?),
     };
     match (stored, &view) {
         (Some(deployment), _) if intent != Intent::Start => proceed(deployment, intent, request, &view),

@@ -72,9 +72,14 @@ const fn leader_of(now: &PartitionState) -> Option<BrokerId> {
 }
 
 /// Returns the limits of a topic that is to be inspected. A topic with a known loss is, whatever its configs become.
-fn retention_of(topic: &TopicState, logs: Option<&TopicLogs>, retentions: &Retentions) -> Option<Retention> {
+fn retention_of(
+    topic: &TopicState,
+    logs: Option<&TopicLogs>,
+    retentions: &Retentions,
+    observed: &Observed<'_>,
+) -> Option<Retention> {
     let has_loss = logs.is_some_and(|it| it.partitions.values().any(|log| !log.lost.is_empty()));
-    retentions.of(topic).or((has_loss && topic.configs.is_some()).then_some(Retention::UNKNOWN))
+    retentions.of(topic, observed).or((has_loss && topic.configs.is_some()).then_some(Retention::UNKNOWN))
 }
 
 impl Logs {
@@ -111,7 +116,7 @@ impl Logs {
         let (mut earlier, mut topics) = (core::mem::take(&mut self.topics), Vec::new());
         for topic in &observed.state.topics {
             let known = earlier.remove(&topic.name).filter(|it| it.id == topic.id);
-            let Some(retention) = retention_of(topic, known.as_ref(), retentions) else {
+            let Some(retention) = retention_of(topic, known.as_ref(), retentions, observed) else {
                 // A failed read of the configs must not erase a loss.
                 self.topics
                     .extend(known.filter(|_| topic.configs.is_none()).map(|it| (topic.name.clone(), it)));
@@ -191,7 +196,7 @@ impl Logs {
             let Some(topic) = observed.topics.get(name.as_str()).filter(|it| it.id == logs.id) else {
                 continue;
             };
-            let Some(retention) = retention_of(topic, Some(logs), retentions) else { continue };
+            let Some(retention) = retention_of(topic, Some(logs), retentions, observed) else { continue };
             logs.is_purged |= topic.is_purged_by_streams();
             for (id, log) in &mut logs.partitions {
                 let Some((now, leader)) = partition(topic, *id).and_then(|now| Some((now, leader_of(now)?)))

@@ -14,13 +14,14 @@ use super::{
     history::{History, RECORDS, accepts_loss_in},
     logs::Entry,
     restart::Restart,
+    retention::Retentions,
 };
 use crate::{
     analysis::NotChecked,
     cluster::BrokerId,
     error::{listed, named},
     execute::observed::Observed,
-    state::{BROKER_RACK, PROBE_TOPIC, RETENTION_MILLIS, SEGMENT_BYTES},
+    state::{BROKER_RACK, PROBE_TOPIC, SEGMENT_BYTES},
     value::brief,
 };
 
@@ -256,6 +257,29 @@ impl History {
         warnings
     }
 
+    /// Names the topics in which a loss would go unnoticed, by reason.
+    fn unchecked_topics(&self, observed: &Observed<'_>) -> Vec<String> {
+        let retentions = self.retentions();
+        let mut by_reason: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for topic in observed.state.topics.iter().filter(|it| it.name != PROBE_TOPIC) {
+            let reason = match retentions.of(topic, observed) {
+                _ if topic.config(SEGMENT_BYTES).is_none() || !Retentions::is_stated(topic) => {
+                    "the retention is unknown"
+                }
+                None => "tiering, compaction or a short retention could explain any loss",
+                Some(_) => continue,
+            };
+            by_reason.entry(reason).or_default().push(&topic.name);
+        }
+        let describe = |(reason, topics): (&&str, &Vec<&str>)| {
+            format!(
+                "lost records are not noticed in {}: {reason}",
+                listed(topics.iter().map(|name| brief(name)))
+            )
+        };
+        by_reason.iter().map(describe).collect()
+    }
+
     /// Describes what could not be compared, and the accepted names that have no effect.
     fn gaps(&self, observed: Option<&Observed<'_>>) -> Vec<String> {
         let mut warnings = Vec::new();
@@ -281,23 +305,7 @@ impl History {
             warnings
                 .push("the replicas' sizes are not compared: this user needs Describe on the cluster".into());
         }
-        let (retentions, mut unread, mut opaque) = (self.retentions(), Vec::new(), Vec::new());
-        for topic in observed.into_iter().flat_map(|it| &it.state.topics).filter(|it| it.name != PROBE_TOPIC)
-        {
-            if topic.config(SEGMENT_BYTES).and(topic.any_config(RETENTION_MILLIS)).is_none() {
-                unread.push(format!("{}", brief(&topic.name)));
-            } else if retentions.of(topic).is_none() {
-                opaque.push(format!("{}", brief(&topic.name)));
-            }
-        }
-        for (topics, why) in [
-            (unread, "the retention is unknown"),
-            (opaque, "tiering, compaction or a short retention could explain any loss"),
-        ] {
-            if !topics.is_empty() {
-                warnings.push(format!("lost records are not noticed in {}: {why}", listed(&topics)));
-            }
-        }
+        warnings.extend(observed.into_iter().flat_map(|it| self.unchecked_topics(it)));
         let is_useful = |name: &str| {
             name.split(':').next() == Some(RECORDS)
                 || GUARDS.iter().any(|it| it.names().any(|own| own == name))

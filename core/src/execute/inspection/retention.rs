@@ -1,7 +1,7 @@
 //! The records that a topic's configs require every replica to keep.
 //!
-//! A topic's limits come from the snapshot, and so from any broker. A limit that equals some broker's default is taken
-//! as inherited. It is replaced by the shortest default that is permitted, so that a build cannot excuse its own losses.
+//! A topic's limits come from the snapshot, and so from any broker. An inherited limit is replaced by the shortest
+//! default that is permitted, so that a build cannot excuse its own losses.
 
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
@@ -11,6 +11,7 @@ use super::{
 };
 use crate::{
     cluster::BrokerId,
+    execute::observed::Observed,
     state::{CLEANUP_POLICY, PROBE_TOPIC, RETENTION_BYTES, RETENTION_MILLIS, SEGMENT_BYTES, TopicState},
 };
 
@@ -96,9 +97,16 @@ impl Defaults {
         }
     }
 
-    fn applied_to(&self, value: Option<&str>) -> Option<u64> {
-        let value = limit(value?).filter(|_| !self.is_open)?;
-        Some(if self.known.contains(&value) { self.shortest } else { value })
+    fn applied_to(&self, topic: &TopicState, config: &str, observed: &Observed<'_>) -> Option<u64> {
+        let value = limit(topic.any_config(config)?)?;
+        match observed.inherits(topic, config) {
+            Some(false) => Some(value),
+            _ if self.is_open => None,
+            Some(true) if !self.known.is_empty() => Some(self.shortest),
+            // Without the source, a value that equals some broker's default is taken as inherited.
+            None if self.known.contains(&value) => Some(self.shortest),
+            _ => Some(value),
+        }
     }
 }
 
@@ -148,7 +156,7 @@ impl Retentions {
     /// Returns a topic's limits, or `None` if it is tiered, keeps its records only briefly, or has unknown limits.
     ///
     /// The same goes for one that both compacts and expires. Compaction can remove the witness that keeps a segment alive.
-    pub(super) fn of(&self, topic: &TopicState) -> Option<Retention> {
+    pub(super) fn of(&self, topic: &TopicState, observed: &Observed<'_>) -> Option<Retention> {
         let policy = topic.config(CLEANUP_POLICY)?;
         let mut retention = Retention {
             millis: u64::MAX,
@@ -157,8 +165,8 @@ impl Retentions {
             is_compacted: topic.is_compacted() || self.has_other_policy,
         };
         if self.has_other_policy || policy.split(',').any(|it| it.trim() == "delete") {
-            retention.millis = self.millis.applied_to(topic.any_config(RETENTION_MILLIS))?;
-            retention.bytes = self.bytes.applied_to(topic.any_config(RETENTION_BYTES))?;
+            retention.millis = self.millis.applied_to(topic, RETENTION_MILLIS, observed)?;
+            retention.bytes = self.bytes.applied_to(topic, RETENTION_BYTES, observed)?;
         }
         let is_opaque = topic.drops_local_segments() || retention.is_compacted && retention.millis < u64::MAX;
         (!is_opaque && topic.name != PROBE_TOPIC && retention.millis > LIFETIME_MILLIS).then_some(retention)

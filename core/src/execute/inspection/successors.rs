@@ -73,9 +73,9 @@ pub(in crate::execute) fn compare_successors(
         let configs = observed.brokers.iter().map(|it| it.id).filter(|id| observed.is_live(*id)).collect();
         return Compared::Needs(InspectionWork { configs, ..InspectionWork::default() });
     };
-    let limits = Limits::of(first);
+    let limits = Limits::of(first, observed);
     let Some(second) = rounds.get(1) else {
-        let topics = by_topic(&handovers).filter_map(|it| limits.to_inspect(it, observed, first.at_millis));
+        let topics = by_topic(&handovers).filter_map(|it| limits.to_inspect(it, first.at_millis));
         return Compared::Needs(InspectionWork { topics: topics.collect(), ..InspectionWork::default() });
     };
     let mut findings = compare_logs(&handovers, &limits, second, accepted);
@@ -88,7 +88,7 @@ fn by_topic<'a>(handovers: &'a [Handover<'a>]) -> impl Iterator<Item = &'a [Hand
 }
 
 /// Reports the successors that would keep less than their leaders, and those for which that is unknown.
-fn compare_retentions(handovers: &[Handover<'_>], limits: &Limits) -> Vec<Finding> {
+fn compare_retentions(handovers: &[Handover<'_>], limits: &Limits<'_, '_>) -> Vec<Finding> {
     let mut shorter = AffectedReplicas::default();
     let mut unknown = AffectedReplicas::default();
     for handover in handovers {
@@ -116,7 +116,7 @@ fn compare_retentions(handovers: &[Handover<'_>], limits: &Limits) -> Vec<Findin
 /// Reports the followers that lack records, and those for which that is unknown.
 fn compare_logs(
     handovers: &[Handover<'_>],
-    limits: &Limits,
+    limits: &Limits<'_, '_>,
     round: &Inspection,
     accepted: &[String],
 ) -> Vec<Finding> {
@@ -188,14 +188,15 @@ fn gap_of(
 }
 
 /// Answers what each broker keeps of a topic.
-struct Limits {
+struct Limits<'o, 'a> {
+    observed: &'o Observed<'a>,
     by_broker: BTreeMap<BrokerId, Retentions>,
     /// For a broker whose defaults are unknown, the snapshot's values apply.
     as_stated: Retentions,
 }
 
-impl Limits {
-    fn of(round: &Inspection) -> Self {
+impl<'o, 'a> Limits<'o, 'a> {
+    fn of(round: &Inspection, observed: &'o Observed<'a>) -> Self {
         let mut configs = Configs::default();
         for answer in &round.brokers {
             if let Some(values) = &answer.configs {
@@ -204,7 +205,7 @@ impl Limits {
         }
         let all = Retentions::of_brokers(&configs);
         let by_broker = configs.brokers().map(|id| (id, all.on(&configs, id))).collect_by_insertion();
-        Self { by_broker, as_stated: Retentions::of_brokers(&Configs::default()) }
+        Self { observed, by_broker, as_stated: Retentions::of_brokers(&Configs::default()) }
     }
 
     fn knows(&self, broker: BrokerId) -> bool {
@@ -212,22 +213,17 @@ impl Limits {
     }
 
     fn on(&self, broker: BrokerId, topic: &TopicState) -> Option<Retention> {
-        self.by_broker.get(&broker).unwrap_or(&self.as_stated).of(topic)
+        self.by_broker.get(&broker).unwrap_or(&self.as_stated).of(topic, self.observed)
     }
 
     /// Returns the requests for the partitions of one topic.
-    fn to_inspect(
-        &self,
-        handovers: &[Handover<'_>],
-        observed: &Observed<'_>,
-        now_millis: u64,
-    ) -> Option<TopicToInspect> {
+    fn to_inspect(&self, handovers: &[Handover<'_>], now_millis: u64) -> Option<TopicToInspect> {
         let (topic, mut partitions) = (handovers.first()?.topic, Vec::new());
         for it in handovers.iter().filter(|it| !it.followers.is_empty()) {
             partitions.push(PartitionToInspect {
                 partition: it.partition,
                 leader: it.leader,
-                followers: it.followers.iter().copied().filter(|id| observed.is_live(*id)).collect(),
+                followers: it.followers.iter().copied().filter(|id| self.observed.is_live(*id)).collect(),
                 since_millis: self.on(it.leader, topic).map(|kept| kept.since_millis(now_millis)),
             });
         }

@@ -66,7 +66,7 @@ pub struct ProbeStep {
 /// Returns `INVALID_REQUEST` if the snapshot has no brokers, unless some brokers are canaries and some are not, or if
 /// the baseline belongs to another cluster.
 pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
-    let observed = Observed::new(&request.cluster)?;
+    let observed = Observed::new(&request.cluster, &request.topic_overrides)?;
     // Before Kafka 4.0, a snapshot omits a stopped broker, which only the labels then show.
     let labels = request.rules.iter().flat_map(|rules| rules.cluster.brokers());
     let brokers: Vec<&Broker> = labels.chain(observed.brokers).collect();

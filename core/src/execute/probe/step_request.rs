@@ -1,6 +1,6 @@
 //! The input of one step of a probe.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     memory::ProbeMemory,
@@ -52,6 +52,9 @@ pub struct ProbeRequest {
     pub inspections: Vec<Inspection>,
     /// The dangerous changes that are intended: the name of a broker config, `records`, or `records:` and a topic.
     pub accept_changes: Vec<String>,
+    /// The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a topic
+    /// that is not listed, a retention that equals some broker's default is taken as inherited.
+    pub topic_overrides: BTreeMap<String, Vec<String>>,
 }
 
 impl ProbeRequest {
@@ -77,6 +80,7 @@ impl ProbeRequest {
             inspects_brokers: false,
             inspections: Vec::new(),
             accept_changes: Vec::new(),
+            topic_overrides: BTreeMap::new(),
         }
     }
 }

@@ -188,6 +188,8 @@ class _Driver:
         """Returns a first step, after the inspections of brokers that it asks for."""
         now = own_snapshot or self.cluster.observe(sizes=True)
         request = dict(plan=self.plan, journal=self.journal.text, **self.options, **given)
+        if self.cluster.observer is not None:
+            request["topic_overrides"] = self.cluster.observer.topic_overrides
         inspections: list[dict[str, Any]] = []
         step = apply_step(now, int(time.time()), first=True, inspections=inspections, **request)
         if step.inspecting is None:

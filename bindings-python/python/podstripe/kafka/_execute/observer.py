@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from operator import itemgetter
 from typing import Any
 
@@ -13,7 +13,7 @@ from kafka.protocol.admin import DescribeLogDirsRequest
 
 from ... import _native
 from ..._reads import PROBE_TOPIC, RATE_CONFIGS, RETENTION_CONFIGS, TOPIC_CONFIGS
-from .._admin import Admin, Reassignments, TopicMetadata
+from .._admin import Admin, Config, Reassignments, TopicMetadata
 from .._internals import addresses_of, forget_failed_logins, refresh_brokers
 from .._kafka_python import KafkaPython
 from .._requests import replicas_on
@@ -45,6 +45,16 @@ def _hidden_facts(reader: KafkaPython, visible: set[str]) -> dict[str, Any]:
     return {"topicNames": names, "unknown": [fact for fact in reader.unknown if fact["what"] == "hiddenTopics"]}
 
 
+def _overrides_in(configs: Mapping[str, Mapping[str, Config]] | None) -> dict[str, list[str]]:
+    """Returns the names of the configs that each topic sets itself. A topic with an unknown source is left out."""
+    overrides = {}
+    for topic, described in (configs or {}).items():
+        sources = {name: config.get("config_source", "UNKNOWN") for name, config in described.items()}
+        if sources and "UNKNOWN" not in sources.values():
+            overrides[topic] = [name for name, source in sources.items() if source == "DYNAMIC_TOPIC_CONFIG"]
+    return overrides
+
+
 class ProbeObserver:
     """Reads only the brokers and the topics that the probe uses, so that a step costs the same on any cluster."""
 
@@ -57,6 +67,7 @@ class ProbeObserver:
         """Whether snapshots also have all other topics and the configs, which are read less often."""
         self._all: dict[str, Any] = {}
         self._next_full_read = 0.0
+        self.topic_overrides: dict[str, list[str]] = {}
 
     def snapshot(self, admin: Admin) -> str:
         """Returns a snapshot. The published rule, and which brokers are cordoned, are read once."""
@@ -72,6 +83,7 @@ class ProbeObserver:
             if (started := time.monotonic()) >= self._next_full_read:
                 reader.configs = INSPECTED_CONFIGS
                 self._all = {**reader.topics(), "unknown": reader.unknown}
+                self.topic_overrides = _overrides_in(self._all["configs"])
                 self._next_full_read = started + max(FULL_READ_SECONDS, 10 * (time.monotonic() - started))
             by_name = {topic["name"]: topic for topic in (*self._all["topics"], *topics)}
             facts = {**self._all, "topics": list(by_name.values())}
@@ -95,6 +107,7 @@ class Observer(KafkaPython):
         self._moving_before: Reassignments = {}
         self._topics: list[TopicMetadata] = []
         self.is_kraft = False
+        self.topic_overrides: dict[str, list[str]] = {}
         self.rule_facts: dict[str, Any] = {}
         """The snapshot's fields for the rule topic. Empty if it does not exist."""
 
@@ -109,6 +122,7 @@ class Observer(KafkaPython):
         self._moving_before = self.ask("reassignments", self._reassignments) or {}
         request |= self.topics()
         self._topics = request["topics"]
+        self.topic_overrides = _overrides_in(request["configs"])
         if reads_rule:
             self.rule_facts = self._latest_rule(rule, request)
         if not sizes and self._cordons is None:
@@ -153,6 +167,7 @@ class Observer(KafkaPython):
         }
         return {
             "hosts": [{"broker": it.node_id, "host": it.host} for it in addresses_of(self.admin).values()],
+            "topic_overrides": self.topic_overrides,
             "unreachable": sorted(self.unreachable),
             "leader_epochs": {name: each for name, each in epochs.items() if min(each, default=-1) >= 0},
         }

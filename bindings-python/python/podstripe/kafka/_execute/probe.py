@@ -51,6 +51,7 @@ def probe(
 
     def decide() -> ProbeStep:
         snapshot = cluster.ask(observer.snapshot)
+        options["topic_overrides"] = observer.topic_overrides
         return probe_step(snapshot, int(time.time()), samples=prober.samples(), **watch.arguments(), **options)
 
     canaries: list[int] = []
