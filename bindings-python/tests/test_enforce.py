@@ -421,3 +421,9 @@ def test_a_misplaced_partition_that_another_run_moves_is_not_yet_compliant(clust
     cluster.reassignments.append({"topic": "theirs", "partition": 0, "adding": [STABLE[0]], "removing": [5]})
     event = cluster.once()
     assert (event.status, event.violations, cluster.changes) == ("waiting", 1, [])
+
+
+def test_an_accepted_loss_reaches_the_run(cluster):
+    cluster.create("new", MIXED)
+    cluster.once(accept_changes=["records:new"])
+    assert json.loads(cluster.journal.read_text())["accepted"] == ["records:new"]

@@ -72,7 +72,8 @@ def first_step(target=(2, 1, 3), starts=None, hours=None, configs=None, isr=None
         ({"starts": {2: 60}, "isr": [1, 3]}, LOST),
         ({"starts": {2: 60}, "hours": dict.fromkeys(range(5))}, LOST | UNKNOWN),
         ({"starts": {2: None}}, UNKNOWN),
-        ({"starts": {2: 60}, "accept_changes": ["records:other"]}, LOST),
+        ({"starts": {2: 60}, "accept_changes": ["records:other"]}, LOST | {"UNKNOWN_CHANGE": "warning"}),
+        ({"accept_changes": ["record"]}, {"UNKNOWN_CHANGE": "warning"}),
         ({"starts": {2: 60}, "accept_changes": ["records:t"]}, {"REPLICA_LACKS_DATA": "warning"}),
         ({"starts": {2: 60}, "accept_changes": ["records"]}, {"REPLICA_LACKS_DATA": "warning"}),
     ],
@@ -129,6 +130,14 @@ def test_a_resumed_run_is_compared_again_and_can_still_be_cancelled():
     assert codes(first_step(journal=journal, starts={2: 60})) == LOST
     assert codes(first_step(journal=journal, starts={2: None})) == UNKNOWN
     assert first_step(journal=journal, starts={2: 60}, cancel=True).status != "rejected"
+
+
+def test_an_accepted_loss_lasts_for_the_run(root):
+    journal = (root / "tests/compat/apply-journal-5.json").read_text().strip()
+    assert first_step(starts={2: 60}, accept_changes=["records:t"]).journal == journal
+    assert first_step(journal=journal, starts={2: 60}).status == "running"
+    accepted_later = first_step(journal=first_step().journal, starts={2: 60}, accept_changes=["records"]).journal
+    assert first_step(journal=accepted_later, starts={2: 60}).status == "running"
 
 
 def test_nothing_is_asked_of_an_older_driver_or_for_a_leader_that_stays():

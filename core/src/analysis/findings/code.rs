@@ -263,6 +263,8 @@ codes! {
         UnderReplicated = "UNDER_REPLICATED",
         /// A current or planned replica is on an unregistered broker. Kafka rejects new replicas there.
         UnknownBroker = "UNKNOWN_BROKER",
+        /// An accepted change names nothing that `apply` checks, so it has no effect.
+        UnknownChange = "UNKNOWN_CHANGE",
         /// A rule exempts a topic that does not exist, which may be a typo.
         UnknownExemption = "UNKNOWN_EXEMPTION",
         /// A partition in the plan is not in the current assignment.

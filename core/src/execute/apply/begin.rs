@@ -204,6 +204,7 @@ pub(super) fn new_run(
         focused_since: None,
         skipped_bytes: None,
         goal: plan.goal.clone(),
+        accepted: request.accept_changes.iter().cloned().collect(),
     };
     run.set_version();
     (run, adopted)

@@ -1,6 +1,6 @@
 //! Holds back the first step of a run until its future leaders have been compared with the current ones.
 
-use alloc::vec::Vec;
+use alloc::{format, string::String, vec::Vec};
 
 use super::{
     journal::{Mark, Run},
@@ -8,12 +8,18 @@ use super::{
     result::ApplyStep,
 };
 use crate::{
+    analysis::{Finding, FindingCode, Severity},
+    error::listed,
     execute::{
         InspectionWork, StepStatus,
-        inspection::successors::{Compared, compare_successors},
+        inspection::{
+            history::accepts_loss_in,
+            successors::{Compared, compare_successors},
+        },
         observed::Observed,
     },
     state::Row,
+    value::brief,
 };
 
 /// Compares the unfinished moves, if the driver can inspect brokers.
@@ -31,7 +37,25 @@ pub(super) fn compare(request: &ApplyRequest, observed: &Observed<'_>, run: &Run
             });
         }
     }
-    compare_successors(&rows, observed, rounds, &request.accept_changes)
+    let accepted: Vec<String> = run.accepted.iter().chain(&request.accept_changes).cloned().collect();
+    let mut compared = compare_successors(&rows, observed, rounds, &accepted);
+    if let Compared::Found(findings) = &mut compared {
+        findings.extend(unknown_changes(&request.accept_changes, observed));
+    }
+    compared
+}
+
+/// Warns of the accepted changes that match no topic, because they are probably mistyped.
+fn unknown_changes(accepted: &[String], observed: &Observed<'_>) -> Option<Finding> {
+    let is_known =
+        |change: &str| observed.state.topics.iter().any(|topic| accepts_loss_in(change, &topic.name));
+    let unknown: Vec<_> =
+        accepted.iter().filter(|change| !is_known(change)).map(|change| brief(change)).collect();
+    let message = format!(
+        "accepting {} has no effect; expected records, or records:TOPIC with an existing topic",
+        listed(&unknown)
+    );
+    (!unknown.is_empty()).then(|| Finding::new(FindingCode::UnknownChange, Severity::Warning, message))
 }
 
 /// Returns the step that asks the driver for a round of answers.

@@ -1,6 +1,10 @@
 //! The stored state of a run. Changing these types changes the journal's format.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    string::String,
+    vec::Vec,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -10,7 +14,7 @@ use crate::{
 };
 
 /// The newest format version.
-const VERSION: u32 = 4;
+const VERSION: u32 = 5;
 
 journal! {
     /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
@@ -65,6 +69,9 @@ pub(super) struct Run {
     pub(super) skipped_bytes: Option<u64>,
     #[serde(default, skip_serializing_if = "PlanGoal::is_none")]
     pub(super) goal: PlanGoal,
+    /// The losses of records that the user has accepted.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) accepted: BTreeSet<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -164,8 +171,10 @@ pub(super) enum Mark {
 impl Run {
     /// Sets the oldest version that holds the run, so that older releases can resume as many runs as possible.
     pub(super) fn set_version(&mut self) {
-        self.podstripe_apply = if !self.goal.is_none() {
+        self.podstripe_apply = if !self.accepted.is_empty() {
             VERSION
+        } else if !self.goal.is_none() {
+            4
         } else if self.topics.iter().any(|topic| !topic.configs.is_empty()) {
             3
         } else {

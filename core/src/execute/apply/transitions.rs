@@ -85,6 +85,7 @@ impl Run {
 
     /// Takes the options that a call gives. For a new driver, all time limits and counts of failures start again.
     pub(super) fn adopt_options(&mut self, request: &ApplyRequest) {
+        self.accepted.extend(request.accept_changes.iter().cloned());
         self.set_version();
         if request.throttle.is_some() || request.unthrottled {
             self.throttle = request.throttle;

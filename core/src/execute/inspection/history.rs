@@ -292,6 +292,6 @@ impl History {
 }
 
 /// Returns whether an accepted change covers lost records in a topic.
-pub(super) fn accepts_loss_in(change: &str, topic: &str) -> bool {
+pub(in crate::execute) fn accepts_loss_in(change: &str, topic: &str) -> bool {
     change == RECORDS || change.split_once(':') == Some((RECORDS, topic))
 }

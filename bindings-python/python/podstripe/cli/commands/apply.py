@@ -10,7 +10,7 @@ import typer
 
 from ..errors import FOUND, CommandError, naming
 from ..framework.options import LIMITS, argument, bytes_of, file, number, option, seconds
-from ..framework.session import IgnoreClusterRule, Session, TakeOver, changing, resumable
+from ..framework.session import AcceptLosses, IgnoreClusterRule, Session, TakeOver, changing, resumable
 from ..framework.topic_configs import TopicConfig, configs_of
 from ..io.files import STANDARD_INPUT, name_of, read_text
 from ..layout.grid import counted
@@ -78,14 +78,7 @@ def apply(
     allow_blocked_writes: Annotated[
         bool, option("--allow-blocked-writes", "Let moves block acks=all writes while they copy.")
     ] = False,
-    accept_changes: Annotated[
-        list[str] | None,
-        option(
-            "--accept-change",
-            "Let replicas that lack records lead: records:TOPIC, or records for all topics. Repeatable.",
-            metavar="NAME",
-        ),
-    ] = None,
+    accept_changes: AcceptLosses = None,
     clear_throttles: Annotated[
         bool,
         option(

@@ -15,7 +15,7 @@ from ..framework.completion import topic_names
 from ..framework.groups import Without
 from ..framework.options import FILTERS, LIMITS, OUTPUT, bytes_of, file, number, option, rate, seconds
 from ..framework.run import Run
-from ..framework.session import IgnoreClusterRule, Session, Yes, changing, interruptible, message_of
+from ..framework.session import AcceptLosses, IgnoreClusterRule, Session, Yes, changing, interruptible, message_of
 from ..io.files import read_document
 from ..io.live import DEFAULT_SECONDS, connected
 
@@ -69,6 +69,7 @@ def enforce(
         str | None, option("--metrics-host", "Address for the metrics. [default: 127.0.0.1]", OUTPUT, metavar="HOST")
     ] = None,
     ignore_cluster_rule: IgnoreClusterRule = False,
+    accept_changes: AcceptLosses = None,
     limits: Limits,
     session: Annotated[Session, Without(Yes)],
 ) -> int:
@@ -104,6 +105,7 @@ def enforce(
         "kafka_version": cluster.kafka_version,
         "cluster_id": cluster.source.cluster_id,
         "exclude_topics": exclude_topics,
+        "accept_changes": accept_changes,
         "poll_seconds": poll_seconds,
         "metrics_port": metrics_port,
         "metrics_host": metrics_host,

@@ -31,6 +31,14 @@ Yes = Annotated[bool, option("--yes", "Do not ask for confirmation.", short="-y"
 TakeOver = Annotated[
     bool, option("--take-over", "In an emergency, take the cluster's lease from the run that holds it.")
 ]
+AcceptLosses = Annotated[
+    list[str] | None,
+    option(
+        "--accept-change",
+        "Let replicas that lack records lead: records:TOPIC, or records for all topics. Repeatable.",
+        metavar="NAME",
+    ),
+]
 IgnoreClusterRule = Annotated[
     bool, option("--ignore-cluster-rule", "Go on although the published rule differs or cannot be read.")
 ]

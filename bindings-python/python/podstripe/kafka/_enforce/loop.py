@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Hashable, Mapping
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from os import PathLike
 from pathlib import Path
@@ -59,6 +59,7 @@ def enforce(
     ignore_cluster_rule: bool = False,
     retiring: IdsLike | None = None,
     demoted: IdsLike | None = None,
+    accept_changes: Sequence[str] | None = None,
 ) -> EnforceEvent:
     """Watches a cluster, and moves the partitions that break the rules. Without `yes=True`, it only reports.
 
@@ -68,7 +69,7 @@ def enforce(
 
     If the cluster has published a rule, the given pods and rules are optional and must agree with it at the start.
     From then on, the published ones apply. With `ignore_cluster_rule`, the given ones do. `cluster_id` must match.
-    `retiring` and `demoted` add to the brokers that the cluster records as such.
+    `retiring` and `demoted` add to the brokers that the cluster records as such. `accept_changes` is as for `apply`.
 
     `progress` receives every event. With `once`, at most one plan is applied and the last event is returned; its
     `status` is `"compliant"` on success. Otherwise the call ends only by an exception, such as one from `progress`.
@@ -99,6 +100,7 @@ def enforce(
         "max_moves_per_broker": max_moves_per_broker,
         "max_disk_percent": max_disk_percent,
         "max_wait_seconds": max_wait_seconds,
+        "accept_changes": accept_changes,
     }
     with ExitStack() as stack:
         if yes:
