@@ -62,6 +62,10 @@ impl<'a> Observed<'a> {
         self.live.place(broker).is_some()
     }
 
+    pub(super) fn is_shutting_down(&self, broker: BrokerId) -> bool {
+        self.by_id.get(&broker).is_some_and(|it| it.in_controlled_shutdown)
+    }
+
     /// Returns whether a topic has a config from its broker's defaults, or `None` if the source is unknown.
     pub(super) fn inherits(&self, topic: &TopicState, config: &str) -> Option<bool> {
         Some(self.overrides.get(&topic.name)?.iter().all(|name| name != config))

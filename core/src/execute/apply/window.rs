@@ -170,6 +170,9 @@ impl Window<'_, '_> {
         if let Some(block) = feasibility.blocks.first() {
             return Some(block.message(observed.version));
         }
+        if let Some(id) = transfer.adds.iter().find(|id| observed.is_shutting_down(**id)) {
+            return Some(format!("broker {id} is shutting down"));
+        }
         if let Some(shortfall) = shortfall(&|id| observed.is_live(id), topic, now, to, transfer.adds.len()) {
             return Some(shortfall);
         }

@@ -277,3 +277,13 @@ fn a_broker_whose_metadata_lags_does_not_stop_a_run() {
         assert_eq!(driver.kafka.topic("t").partitions[1].leader, Some(4));
     }
 }
+
+#[test]
+fn no_move_starts_to_a_broker_that_is_shutting_down() {
+    let mut driver = Driver::moving(Kafka::new(4).with("t", &[&[1, 2, 3]], 10), &[(0, &[1, 2, 4])]);
+    driver.step();
+    driver.request.cluster.brokers.as_mut().unwrap()[3].in_controlled_shutdown = true;
+    let step = driver.decide();
+    assert_eq!((step.message.as_str(), step.actions.len()), ("t-0: broker 4 is shutting down", 0));
+    assert_eq!(driver.finish().status, StepStatus::Done);
+}
