@@ -7,7 +7,8 @@ from contextlib import closing
 
 import pytest
 from application import reader, running, steady_writer
-from builds import BUILDS, QUICK, RULE, is_stopped_and_undone
+from builds import BUILDS, QUICK, RULE, Build, deploy, is_stopped_and_undone
+from cluster import until
 from confluent_kafka import Consumer, TopicPartition
 from kafka import __version__ as kafka_python_version
 from records import Writer, client, count
@@ -79,6 +80,20 @@ def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
     """`make kafka-builds` tries all the others."""
     is_stopped_and_undone(shell, BUILDS[name])
     assert "podstripe" not in shell("kafka-topics.sh --list --bootstrap-server $KAFKA")
+
+
+@pytest.mark.slow
+def test_canary_only_fails_if_a_new_topic_exceeds_the_exposure_during_the_soak(shell):
+    shell.create_isolated("orders")
+    create = f"kafka-topics.sh --create --if-not-exists --topic new --replica-assignment {','.join(['1:2:4'] * 40)}"
+
+    def create_during_soak(steps):
+        if steps[-1]["message"] == "watching the canary pod":
+            shell(f"{create} --bootstrap-server $KAFKA")
+
+    options = "--no-probe --canary-only --soak 8s --max-exposure 60"
+    steps, _, _ = deploy(shell, Build("good", ""), options, status=1, interrupts=create_during_soak)
+    assert (steps[-1]["awaitsPromotion"], [it["code"] for it in steps[-1]["findings"]]) == (True, ["EXPOSURE_TOO_HIGH"])
 
 
 @pytest.mark.slow

@@ -51,7 +51,7 @@ class DeployStep(Answer):
     counts: Counts
     """The number of findings of each severity."""
     findings: Rows[Finding]
-    """Before a deployment, its obstacles and risks."""
+    """Before a deployment, its obstacles and risks. At the promotion, an exposure that has grown over its limit."""
     unconfirmed: tuple[int, ...] = ()
     """Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed."""
     probing: ProbeWork | None = None

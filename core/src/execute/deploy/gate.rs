@@ -28,7 +28,7 @@ impl Turn<'_, '_> {
         }
         let is_promoted = !is_undoing && self.deployment.state.is_promoted();
         if self.request.canary_only && is_promoted && self.deployment.next().is_some() {
-            return Ok(await_promotion("the deployment is already past the canary pod".into()));
+            return Ok(await_promotion("the deployment is already past the canary pod".into(), Vec::new()));
         }
         // A restart moves leaders too, so the pending changes of leadership come first.
         if self.is_leadership_pending(&[]) {

@@ -41,7 +41,7 @@ pub struct DeployStep {
     pub verdict: Verdict,
     /// The number of findings of each severity.
     pub counts: Counts,
-    /// Before a deployment, its obstacles and risks.
+    /// Before a deployment, its obstacles and risks. At the promotion, an exposure that has grown over its limit.
     pub findings: Vec<Finding>,
     /// Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed.
     #[serde(skip_serializing_if = "Vec::is_empty")]

@@ -13,6 +13,7 @@ use super::{
     turn::{Outcome, Turn, await_promotion, wait},
 };
 use crate::{
+    analysis::FindingCode,
     error::{Error, named},
     execute::{ActionKind, ClusterAction, StepStatus},
 };
@@ -67,9 +68,11 @@ impl Turn<'_, '_> {
         let (others, is_held) = (self.deployment.ids(Member::is_pending), hold(self).is_some());
         let is_tested = !is_held && self.deployment.state.experiment().is_none();
         if !others.is_empty() && is_tested && (self.request.canary_only || !self.request.promote) {
-            let but = self.exposure()?.map(|it| format!(", but {}", it.message)).unwrap_or_default();
+            let exposure = self.exposure()?;
+            let but = exposure.as_ref().map(|it| format!(", but {}", it.message)).unwrap_or_default();
             let message = format!("the soak passed{but}; next, deploy to {}", named(&others));
-            return Ok(await_promotion(message));
+            let excess = exposure.filter(|it| it.code == FindingCode::ExposureTooHigh);
+            return Ok(await_promotion(message, excess.into_iter().collect()));
         }
         let is_open = is_held || missing_evidence(self).is_some() || self.unfinished_test().is_some();
         if self.elapsed() > CHECK_SECONDS || is_open {

@@ -56,6 +56,7 @@ fn the_promotion_states_an_exposure_that_grew_during_the_soak() {
     deployer.reach_soak();
     deployer.kafka = deployer.kafka.clone().with("new", &[&[1, 5, 6]], 0);
     let step = deployer.until(|it| it.awaits_promotion);
+    assert_eq!((step.counts.error, step.findings[0].code.name()), (1, "EXPOSURE_TOO_HIGH"));
     assert!(
         step.message.starts_with("the soak passed, but a bad build can reach 4 of 7"),
         "{}",
