@@ -427,3 +427,8 @@ def test_an_accepted_loss_reaches_the_run(cluster):
     cluster.create("new", MIXED)
     cluster.once(accept_changes=["records:new"])
     assert json.loads(cluster.journal.read_text())["accepted"] == ["records:new"]
+
+
+def test_no_event_repeats_a_finding(cluster):
+    event = cluster.once(pods={"stable": [1, 2], "canary": [4, 5, 6]})
+    assert (event.status, [it.code for it in event.findings]) == ("incomplete", ["PODLESS_BROKER"])

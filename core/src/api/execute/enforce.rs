@@ -101,19 +101,14 @@ impl Compliance {
         if let Some(first) = findings.first() {
             return Self { state: State::Pending, message: first.message.clone(), findings, violations };
         }
-        let podless = with_codes(whole, &[FindingCode::PodlessBroker]);
         let doubts = with_codes(included, UNPROVEN);
         if let Some(first) = doubts.first()
             && included.health.partitions > 0
         {
             let message = format!("isolation is not proven: {}", first.message);
-            return Self {
-                state: State::Unproven,
-                message,
-                findings: [doubts, podless].concat(),
-                violations,
-            };
+            return Self { state: State::Unproven, message, findings: doubts, violations };
         }
+        let podless = with_codes(whole, &[FindingCode::PodlessBroker]);
         Self { findings: podless, ..Self::new(State::Compliant, "every partition follows the rules") }
     }
 }

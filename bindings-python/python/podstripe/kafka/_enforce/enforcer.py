@@ -216,7 +216,9 @@ def _obstacle(survey: Survey) -> EnforceEvent | None:
 
 
 def _planned(survey: Survey, planned: Reassigned, step: ApplyStep) -> EnforceEvent:
-    findings = tuple(finding for finding in (*step.findings, *planned.findings) if finding.severity != "info")
+    # The planner and `apply` make the same checks.
+    by_message = {finding.message: finding for finding in (*planned.findings, *step.findings)}
+    findings = tuple(finding for finding in by_message.values() if finding.severity != "info")
     return EnforceEvent(
         "planned", step.message, survey.violations, findings, planned.plan.partitions, step.progress.bytes
     )
