@@ -131,6 +131,16 @@ def test_the_probe_is_a_gate_on_its_own_and_its_topic_is_no_violation(shell):
     assert shell(probe, status=3).endswith("inconclusive: broker 5 is down\n")
 
 
+def test_a_probe_that_ends_leaves_its_topic_to_one_that_still_runs(shell):
+    probe = f"podstripe probe --bootstrap-server $KAFKA {RULE} {QUICK} --no-traffic --json"
+    has_topic = "kafka-topics.sh --list --bootstrap-server $KAFKA | grep __podstripe_probe > /dev/null"
+    second = f"until {has_topic}; do sleep 0.5; done; {probe} --duration 15"
+    steps = shell(f"{probe} --duration 6 > first & ({second}) && wait $!").splitlines()
+    assert [json.loads(step)["probing"]["actions"] for step in steps[1:]] == [[]] * len(steps[1:])
+    assert {row["figures"]["errors"] for row in json.loads(steps[-1])["evidence"]["brokers"]} == {0}
+    until("the topic is deleted", lambda: shell(f"{has_topic} || echo gone"))
+
+
 def test_the_probe_judges_the_traffic_against_a_saved_baseline_and_waits_for_quotas(shell):
     shell.create_isolated("orders")
     bootstrap, probe = shell.cluster.bootstrap, f"podstripe probe --bootstrap-server $KAFKA {RULE} {QUICK}"

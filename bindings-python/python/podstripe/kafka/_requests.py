@@ -18,6 +18,7 @@ from kafka.protocol.admin import (
     DescribeQuorumRequest,
 )
 from kafka.protocol.api_message import ApiMessage
+from kafka.protocol.consumer import ListOffsetsRequest
 from kafka.protocol.metadata import MetadataRequest
 
 from ._admin import Admin
@@ -103,6 +104,25 @@ def partition_counts(admin: Admin, topic: str) -> list[int]:
     requests = {id: MetadataRequest(topics=wanted, allow_auto_topic_creation=False) for id in addresses_of(admin)}
     responses = send_to_each(admin, requests, (KafkaError, OSError)).values()
     return [sum(len(it.partitions) for it in each.topics) for each in responses if not isinstance(each, Exception)]
+
+
+def end_offsets(admin: Admin, topic: str) -> dict[int, int]:
+    """Returns the end offset of each partition whose leader responds."""
+    wanted = ListOffsetsRequest.ListOffsetsTopic
+    led: dict[int, list[Any]] = {}
+    for row in admin.describe_topics([topic])[0]["partitions"]:
+        latest = wanted.ListOffsetsPartition(partition_index=row["partition_index"], timestamp=-1)
+        led.setdefault(row["leader_id"], []).append(latest)
+    requests = {
+        leader: ListOffsetsRequest(
+            replica_id=-1, isolation_level=0, topics=[wanted(name=topic, partitions=partitions)], max_version=6
+        )
+        for leader, partitions in led.items()
+        if leader >= 0
+    }
+    responses = send_to_each(admin, requests, (KafkaError, OSError)).values()
+    rows = (row for each in responses if not isinstance(each, Exception) for row in each.topics[0].partitions)
+    return {row.partition_index: row.offset for row in rows if not row.error_code}
 
 
 def describe_quorum(admin: Admin) -> dict[str, Any]:

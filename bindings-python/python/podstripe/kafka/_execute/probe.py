@@ -81,5 +81,5 @@ def probe(
         finally:
             watch.stop()
             prober.stop()
-            if prober.has_started and owns_topic:
-                delete_topic(cluster)
+            if prober.has_started:
+                delete_topic(cluster, owns_topic=owns_topic)

@@ -22,7 +22,7 @@ from .._probe.sampler import Sampler
 from .._probe.session import addresses_in
 from .._probe.tester import Tester
 from .._reader import within
-from .._requests import words_of
+from .._requests import end_offsets, words_of
 from . import actions
 from .cluster import PAUSE_SECONDS, Cluster
 from .error import ExecutionError
@@ -33,6 +33,10 @@ if TYPE_CHECKING:
 SIZE_LIMIT = "max.message.bytes"
 DEFAULT_SIZE_LIMIT = 1_048_588
 CLEANUP_SECONDS = 3
+IDLE_SECONDS = 1.2
+"""A running probe writes to each partition at least once in this time, unless it stalls."""
+ABANDONED_SECONDS = 10
+"""How long a topic that another run has created must be idle. This allows for a stall."""
 
 
 class Prober:
@@ -131,8 +135,34 @@ def _cannot_create(work: ProbeWork, admin: Admin) -> str | None:
     return None
 
 
-def delete_topic(cluster: Cluster) -> None:
-    """Deletes the probe's topic, or warns that it stays."""
+def _is_in_use(admin: Admin, idle_seconds: float) -> bool | None:
+    """Returns whether another run writes to the probe's topic, or `None` if that is unknown."""
+    read = partial(within, CLEANUP_SECONDS, partial(end_offsets, admin, TOPIC))
+    try:
+        before, changes, deadline = read(), 0, time.monotonic() + idle_seconds
+        while time.monotonic() < deadline:
+            time.sleep(IDLE_SECONDS)
+            after = read()
+            partitions = before.keys() & after.keys()
+            if not partitions:
+                return None
+            if any(before[id] != after[id] for id in partitions):
+                changes += 1
+                deadline = time.monotonic() + idle_seconds
+            # The first change may be this run's last write.
+            if changes > 1:
+                return True
+            before = after
+    except (KafkaError, OSError):
+        return None
+    return False
+
+
+def delete_topic(cluster: Cluster, *, owns_topic: bool = True) -> None:
+    """Deletes the probe's topic, or warns that it stays. Of several runs that use it, the last one does so."""
+    is_in_use = _is_in_use(cluster.admin, IDLE_SECONDS if owns_topic else ABANDONED_SECONDS)
+    if is_in_use or (is_in_use is None and not owns_topic):
+        return
 
     def delete(admin: Admin) -> None:
         try:
