@@ -28,7 +28,7 @@ def cluster(configs, isr=None):
     return json.dumps(facts)
 
 
-def answers(work, starts, hours):
+def answers(work, starts, hours, finds_records):
     brokers = [
         {"broker": id, "configs": {"log.retention.hours": str(hours.get(id, 168))}}
         for id in work.configs
@@ -37,21 +37,21 @@ def answers(work, starts, hours):
     for it in (it for topic in work.topics for it in topic.partitions):
         for id in (it.leader, *it.followers):
             replica = {"topic": "t", "partition": 0, "start": starts.get(id, 0), "bytes": SIZE}
-            if id == it.leader and it.since_millis is not None:
+            if id == it.leader and it.since_millis is not None and finds_records:
                 offset = next(at for at, time in enumerate(TIMESTAMPS) if time >= it.since_millis)
                 replica |= {"record_offset": offset, "record_millis": TIMESTAMPS[offset]}
             brokers.append({"broker": id, "replicas": [replica]})
     return {"at_millis": NOW, "brokers": brokers}
 
 
-def first_step(target=(2, 1, 3), starts=None, hours=None, configs=None, isr=None, **options):
+def first_step(target=(2, 1, 3), starts=None, hours=None, configs=None, isr=None, finds_records=True, **options):
     rounds, plan = [], reorder(list(target))
     while True:
         step = apply_step(cluster(configs or {}, isr), 0, plan=plan, first=True, inspections=rounds, **options)
         if step.inspecting is None:
             return step
         assert not step.actions and len(rounds) < 2
-        rounds.append(answers(step.inspecting, starts or {}, hours or {}))
+        rounds.append(answers(step.inspecting, starts or {}, hours or {}, finds_records))
 
 
 @pytest.mark.parametrize(
@@ -72,6 +72,11 @@ def first_step(target=(2, 1, 3), starts=None, hours=None, configs=None, isr=None
         ({"starts": {2: 60}, "isr": [1, 3]}, LOST),
         ({"starts": {2: 60}, "hours": dict.fromkeys(range(5))}, LOST | UNKNOWN),
         ({"starts": {2: None}}, UNKNOWN),
+        ({"finds_records": False, "configs": {"cleanup.policy": "compact"}}, {}),
+        ({"finds_records": False, "starts": {2: 60}, "configs": {"cleanup.policy": "compact"}}, LOST),
+        ({"finds_records": False, "starts": {2: 60}, "configs": {"retention.ms": -1}}, LOST),
+        ({"finds_records": False, "starts": {2: 60}, "configs": {"retention.bytes": SIZE}}, {}),
+        ({"finds_records": False, "starts": {2: 60}}, UNKNOWN),
         ({"starts": {2: 60}, "accept_changes": ["records:other"]}, LOST | {"UNKNOWN_CHANGE": "warning"}),
         ({"accept_changes": ["record"]}, {"UNKNOWN_CHANGE": "warning"}),
         ({"starts": {2: 60}, "accept_changes": ["records:t"]}, {"REPLICA_LACKS_DATA": "warning"}),
@@ -118,6 +123,14 @@ def test_a_retention_that_cannot_be_compared_is_a_warning(target):
         assert (step.status, finding.severity, list(finding.brokers)) == ("confirm", "warning", target[:1])
         assert "its retention was not checked" in finding.message
     assert "PARTIAL_VIEW" not in codes(first_step(target, hours={3: None}))
+
+
+def test_an_empty_search_in_a_topic_that_streams_purges_is_no_loss():
+    text = cluster({"retention.ms": -1}).replace('"t"', '"a-repartition"').replace('"t-0"', '"a-repartition-0"')
+    place = {"topic": "a-repartition", "partition": 0}
+    brokers = [{"broker": id, "configs": {}, "replicas": [place | {"start": 50 * id}]} for id in (1, 2)]
+    plan, rounds = {"partitions": [place | {"replicas": [2, 1, 3]}]}, [{"at_millis": NOW, "brokers": brokers}] * 2
+    assert apply_step(text, 0, plan=plan, first=True, inspections=rounds).status == "confirm"
 
 
 def test_a_lower_replication_factor_relies_on_every_kept_replica():

@@ -6,7 +6,7 @@ from contextlib import closing, suppress
 import pytest
 from application import running
 from builds import QUICK, RULE, Build, comparison_of, deploy
-from cluster import WITHOUT_FILES
+from cluster import WITHOUT_FILES, until
 from kafka import KafkaConsumer, TopicPartition
 from kafka.admin import KafkaAdminClient
 from kafka.errors import KafkaError
@@ -102,6 +102,28 @@ def test_a_build_that_deletes_a_segment_holds(shell, position):
     deploy(shell, build, "--cancel", 0)
     assert shell.replica_lists()["orders", 9] == [5, 6, 4]
     assert count(shell.cluster.bootstrap, "orders", 20) == written
+
+
+@pytest.mark.slow
+def test_lost_records_of_a_compacted_topic_are_noticed_although_its_first_segment_is_empty(shell):
+    shell.create_striped("prices", 20, "cleanup.policy=compact", "segment.bytes=1048576", "min.cleanable.dirty.ratio=0")
+    writer = Writer(shell.cluster.bootstrap, [])
+    # The keys of the first two megabytes are overwritten, and the others stay.
+    for key in [0] * 20 + list(range(40)):
+        writer.producer.produce("prices", bytes(100_000), str(key), partition=9)
+        writer.flush()
+    first_segments = [shell.cluster.log_dirs(id)[0] / f"prices-9/{0:020}.log" for id in (4, 5, 6)]
+    until("the logs are compacted", lambda: all(it.exists() and not it.stat().st_size for it in first_segments))
+
+    build = build_with({WITHOUT_FILES: f"prices-9/{0:018}[0-4]?.*"})
+    steps, restarted, _ = deploy(
+        shell, build, QUICK, 130, interrupts=lambda it: is_held(it) or len(it[-1]["deployed"]) > 1
+    )
+    assert (comparison_of(steps[-1])["held"], restarted) == (["records:prices"], [4])
+    shell.plan(prices={9: [4, 5, 6]})
+    findings = shell.json("podstripe apply plan.json --bootstrap-server $KAFKA --dry-run", status=1)["findings"]
+    assert [(it["code"], it["severity"]) for it in findings] == [("REPLICA_LACKS_DATA", "error")]
+    deploy(shell, build, "--cancel", 0)
 
 
 @pytest.mark.slow

@@ -11,6 +11,10 @@
 //! | A restarted leader that is watched, and has not shrunk | The same, because `DeleteRecords` frees the space only later |
 //! | Any other restarted leader | The records are gone, because followers adopt their leader's start |
 //!
+//! Kafka searches by timestamp only in the first segment that is new enough, which compaction or a deletion can leave
+//! without records. An empty search therefore proves nothing. If records never expire, the leader's start takes the place
+//! of the witness. Otherwise the report says that the topic is not checked.
+//!
 //! A replica that has the witness, but is much smaller than another or than its former self, has lost a later segment.
 //!
 //! A replica may also lack records before its restart, as after a failed deployment whose journal is elsewhere.
@@ -162,6 +166,21 @@ impl Log {
         self.witness.is_some_and(|it| retention.keeps(it.millis, at_millis))
     }
 
+    /// Returns whether the leader has data, but has found no witness in it.
+    pub(super) fn lacks_witness(&self) -> bool {
+        // A search and a size of the same round may have a write between them, so this takes two rounds.
+        self.witness.is_none() && self.sizes.len() > 1 && !self.sizes.contains(&0)
+    }
+
+    /// Returns an offset that every replica must have, if one is known.
+    fn kept_offset(&self, retention: Retention, leader_start: Option<u64>) -> Option<u64> {
+        match self.witness {
+            Some(witness) => Some(witness.offset),
+            None if retention.never_expires() => leader_start,
+            None => None,
+        }
+    }
+
     /// Follows the leader's start offset. Returns whether a client has deleted records that the topic's limits cover.
     pub(super) fn take_leader(&mut self, answers: &Answers<'_>, is_restarted: bool) -> bool {
         let leader = answers.leader;
@@ -170,8 +189,10 @@ impl Log {
             self.witness = None;
         }
         let had_witness = self.witness.is_some();
-        let deleted = self.witness.take_if(|it| start > it.offset);
-        if self.witness.is_none() {
+        let deleted = self
+            .kept_offset(answers.retention, self.previous.map(|it| it.start))
+            .filter(|kept| start > *kept);
+        if deleted.is_some() || !had_witness {
             self.witness =
                 own.record_offset.zip(own.record_millis).map(|(offset, millis)| Witness { offset, millis });
         }
@@ -191,9 +212,8 @@ impl Log {
                 self.is_trimmed = true;
                 true
             }
-            Some(witness) => {
-                let evidence =
-                    format!("its log starts at offset {start}, and should have {}", witness.offset);
+            Some(kept) => {
+                let evidence = format!("its log starts at offset {start}, and should have {kept}");
                 self.gone.entry(leader).or_insert(evidence);
                 false
             }
@@ -232,18 +252,22 @@ impl Log {
 
     /// Returns the evidence that a replica lacks records which its leader has, without knowing its former self.
     fn earlier_loss(&self, broker: BrokerId, answers: &Answers<'_>) -> Option<String> {
-        if answers.is_purged || answers.is_full(broker) || answers.retention.is_volatile() {
+        if answers.is_purged || answers.is_full(broker) {
             return None;
         }
         let (start, bytes, led) =
             (answers.start(broker)?, answers.bytes(broker)?, answers.bytes(answers.leader)?);
         // The leader's earlier sizes allow for a follower's lag.
         let led = self.sizes.iter().copied().fold(led, u64::min);
-        let starts_later = start > answers.start(answers.leader)?;
-        let lacks_records = if start == 0 {
+        let leader_start = answers.start(answers.leader)?;
+        let kept = self.kept_offset(answers.retention, Some(leader_start));
+        let is_cut = kept.is_some_and(|kept| start > kept.max(leader_start));
+        let lacks_records = if answers.retention.is_volatile() {
+            is_cut && answers.retention.never_expires() && is_far_below(bytes, led)
+        } else if start == 0 {
             // Nothing has expired, so all replicas must be alike.
             led > BASE_BYTES && is_far_below(bytes, led)
-        } else if starts_later && self.witness.is_some_and(|it| start > it.offset) {
+        } else if is_cut {
             is_far_below(bytes, led)
         } else {
             // Replicas roll and delete their segments at different times, so only a large gap tells.
@@ -270,19 +294,19 @@ impl Log {
         };
         let former = self.former.get(&broker).copied().unwrap_or_default();
         let is_lost = self.lost.contains_key(&broker);
-        let can_judge = self.witness.is_some() && !answers.retention.is_compacted;
-        if is_lost && !can_judge && !answers.equals_leader(broker) {
+        let compares_sizes = self.witness.is_some() && !answers.retention.is_compacted;
+        if is_lost && !compares_sizes && !answers.equals_leader(broker) {
             return;
         }
         if is_lost && former == Former::default() && self.earlier_loss(broker, answers).is_some() {
             return;
         }
-        let evidence = match self.witness {
+        let evidence = match self.kept_offset(answers.retention, Some(leader_start)) {
             _ if answers.is_full(broker) || answers.is_purged && !is_lost => None,
-            Some(witness) if start > witness.offset.max(former.start).max(leader_start) => {
+            Some(kept) if start > kept.max(former.start).max(leader_start) => {
                 Some(format!("its log starts at offset {start}, and the leader's at {leader_start}"))
             }
-            Some(_) if !answers.retention.is_compacted => {
+            Some(_) if compares_sizes => {
                 let Some(bytes) = answers.bytes(broker) else { return };
                 self.judge_size(broker, start, bytes, answers)
             }

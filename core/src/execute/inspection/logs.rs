@@ -93,6 +93,13 @@ impl Logs {
         self.topics.get(topic)?.partitions.get(&partition)
     }
 
+    /// Returns whether a partition of this topic has data, but no record that it is known to have to keep.
+    pub(super) fn lacks_witness(&self, topic: &str) -> bool {
+        self.topics
+            .get(topic)
+            .is_some_and(|it| !it.is_purged && it.partitions.values().any(Log::lacks_witness))
+    }
+
     /// Keeps only what a later deployment must know: the partitions on these brokers, and the replicas that lack records.
     pub(super) fn retain(&mut self, brokers: &[BrokerId]) {
         self.copied.clear();

@@ -267,6 +267,9 @@ impl History {
                     "the retention is unknown"
                 }
                 None => "tiering, compaction or a short retention could explain any loss",
+                Some(retention) if !retention.never_expires() && self.logs.lacks_witness(&topic.name) => {
+                    "Kafka's search by timestamp finds no record that must be kept"
+                }
                 Some(_) => continue,
             };
             by_reason.entry(reason).or_default().push(&topic.name);

@@ -48,6 +48,11 @@ impl Retention {
         self.is_compacted || self.millis < 2 * CHECK_INTERVAL_MILLIS
     }
 
+    /// Returns whether no record ever expires. Compaction removes records too, but never moves the start of a log.
+    pub(super) const fn never_expires(&self) -> bool {
+        self.millis == u64::MAX
+    }
+
     /// Returns whether a log has reached the size limit, or `None` if that depends on an unknown size.
     pub(super) fn is_full(&self, bytes: Option<u64>) -> Option<bool> {
         Some(self.bytes < u64::MAX && bytes? >= self.bytes)

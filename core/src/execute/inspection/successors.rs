@@ -137,6 +137,10 @@ fn compare_logs(
             let answer_of = |broker: BrokerId| replica_on(replicas?, broker);
             for &id in &handover.followers {
                 match gap_of(answer_of(id), answer_of(handover.leader), kept, round.at_millis) {
+                    // After a purge, a former leader can be ahead of its successor.
+                    Some(Gap::Lost)
+                        if topic.is_purged_by_streams()
+                            && answer_of(handover.leader).is_some_and(|it| it.record_offset.is_none()) => {}
                     Some(Gap::Lost) => lost.add(&handover.topic.name, handover.partition, id),
                     Some(Gap::Absent) => {}
                     // Otherwise, the limits may be those of the broker that has lost the records.
@@ -181,10 +185,14 @@ fn gap_of(
         return Some(Gap::Absent);
     }
     let kept = kept?;
-    let is_full = kept.is_full(own.bytes)?;
-    let is_kept = leader.record_millis.is_some_and(|timestamp| kept.keeps(timestamp, now_millis));
-    let is_missing = leader.record_offset.is_some_and(|offset| offset < start);
-    Some(if is_kept && is_missing && !is_full { Gap::Lost } else { Gap::Expired })
+    if kept.is_full(own.bytes)? {
+        return Some(Gap::Expired);
+    }
+    let (Some(offset), Some(timestamp)) = (leader.record_offset, leader.record_millis) else {
+        // An empty search does not show that the records have expired. `log` explains why.
+        return kept.never_expires().then_some(Gap::Lost);
+    };
+    Some(if offset < start && kept.keeps(timestamp, now_millis) { Gap::Lost } else { Gap::Expired })
 }
 
 /// Answers what each broker keeps of a topic.

@@ -341,6 +341,34 @@ fn records_that_a_limit_or_a_client_explains_are_not_lost() {
 }
 
 #[test]
+fn a_log_that_never_expires_must_keep_its_start_although_the_search_finds_nothing() {
+    let configs: [Pairs; 2] = [&[("cleanup.policy", "compact")], &[("retention.ms", "-1")]];
+    // Broker 4 leads the partition, and broker 5 follows.
+    for (broker, is_before_deployment) in [(4, false), (5, false), (5, true)] {
+        for topic_configs in configs {
+            let mut deployer = changing(&[]);
+            deployer.brokers.topic_configs = topic_configs;
+            deployer.brokers.hides_records_of = Some(3);
+            if !is_before_deployment {
+                deployer.reach_soak();
+            }
+            deployer.brokers.logs.insert((3, broker), Log::from(900));
+            assert_eq!(comparison(&deployer.finish()).held, ["records:t"], "{broker} {topic_configs:?}");
+            assert!(broker == 4 || deployer.brokers.logs.len() == 1, "another replica followed it");
+        }
+    }
+}
+
+#[test]
+fn any_other_log_is_reported_as_not_checked_while_the_search_finds_nothing() {
+    let mut deployer = changing(&[]);
+    deployer.brokers.hides_records_of = Some(3);
+    let warning =
+        "lost records are not noticed in t: Kafka's search by timestamp finds no record that must be kept";
+    assert_eq!(comparison(&deployer.finish()).warnings, [warning]);
+}
+
+#[test]
 fn a_purge_is_recognised_although_the_old_build_finds_no_witness() {
     let mut deployer = changing(&[]);
     deployer.brokers.hides_records_of = Some(0);
