@@ -701,6 +701,8 @@ export interface InspectedBroker {
   /** Whether these are the first sizes that a broker of `restarting` reported after it had been unreachable. */
   hasReturned?: boolean | null;
   replicas?: readonly InspectedReplica[] | null;
+  /** If it is denied, the configs that this broker describes for `inheritingTopics`, except the topics' own. */
+  topicDefaults?: Readonly<Record<string, string>> | null;
 }
 
 /** One replica, as its own broker reports it. */

@@ -2951,6 +2951,8 @@ export interface InspectionWork {
   topics: TopicToInspect[];
   /** The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again. */
   restarting: number[];
+  /** If a broker's configs may not be read, ask it for those of these topics. They show its defaults. */
+  inheritingTopics?: string[];
 }
 /** The partitions of a topic whose replicas a driver must read. */
 export interface TopicToInspect {
@@ -3024,7 +3026,7 @@ export interface DeployStep {
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
   counts: Counts;
-  /** Before a deployment, its obstacles and risks. */
+  /** Before a deployment, its obstacles and risks. At the promotion, an exposure that has grown over its limit. */
   findings: Finding[];
   /** Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed. */
   unconfirmed?: number[];

@@ -16,6 +16,7 @@ CHECKS_OFTEN = {"log.retention.check.interval.ms": "1000"}
 SHORT_RETENTION = CHECKS_OFTEN | {"log.retention.ms": "3000", "log.roll.ms": "1000"}
 # Each fetch of 1 MB takes 200 ms. On loopback, a broker can otherwise copy everything before it first answers.
 SLOW_COPIES = {"replica.fetch.min.bytes": "10000000", "replica.fetch.wait.max.ms": "200"}
+DEFAULT_DELAYS = {"log.initial.task.delay.ms": "30000", "log.segment.delete.delay.ms": "60000"}
 CANARIES = [("orders", 9), ("orders", 19)]
 PASSING = f"{QUICK} --canary-only --soak 20s"
 
@@ -66,6 +67,24 @@ def test_a_shorter_retention_holds_and_no_record_is_lost(shell):
     assert shell.replica_lists() == before
     shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
     assert count(shell.cluster.bootstrap, "orders", 20) == writer.written
+
+
+@pytest.mark.slow
+def test_no_record_is_lost_with_kafkas_default_delays_and_unreadable_configs(shell):
+    old = DEFAULT_DELAYS | {"authorizer.class.name": "podstripe.live.HideBrokerConfigs"}
+    shell.cluster.install({4: old})
+    shell.create_striped("orders", 20)
+    written = write_segments(shell, "orders")
+    build = Build("", "", old | {"log.retention.ms": "3000"}, brokers=(4,))
+
+    def has_deleted(steps):
+        return any("lost records" in it or "lacks records" in it for it in comparison_of(steps[-1])["warnings"])
+
+    steps, restarted, _ = deploy(shell, build, QUICK, 130, interrupts=has_deleted)
+    assert count(shell.cluster.bootstrap, "orders", 20) == written
+    assert (comparison_of(steps[-1])["held"], restarted) == (["log.retention.ms"], [4])
+    deploy(shell, build, "--cancel", 0)
+    assert count(shell.cluster.bootstrap, "orders", 20) == written
 
 
 @pytest.mark.slow

@@ -631,6 +631,8 @@ class InspectionWork:
     """The replicas to read: first the followers' start offsets, then the leaders', and then all sizes."""
     restarting: tuple[int, ...]
     """The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again."""
+    inheriting_topics: tuple[str, ...] = ()
+    """If a broker's configs may not be read, ask it for those of these topics. They show its defaults."""
 
 
 @with_added_fields

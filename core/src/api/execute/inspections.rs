@@ -65,13 +65,16 @@ fn inspection_from(field: Field<'_>) -> Result<Inspection, Error> {
 }
 
 fn broker_from(field: Field<'_>) -> Result<InspectedBroker, Error> {
-    let broker =
-        field.object("a broker's answers", &["broker", "configs", "isDenied", "hasReturned", "replicas"])?;
+    let broker = field.object(
+        "a broker's answers",
+        &["broker", "configs", "isDenied", "hasReturned", "replicas", "topicDefaults"],
+    )?;
     let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
     let replicas = broker.get("replicas")?.map(|it| it.list("replicas", most)).transpose()?;
     Ok(InspectedBroker {
         broker: broker.id("broker", "the broker's id")?,
         configs: broker.get("configs")?.map(configs_from).transpose()?,
+        topic_defaults: broker.get("topicDefaults")?.map(configs_from).transpose()?,
         is_denied: broker.flag_or("isDenied", false)?,
         has_returned: broker.flag_or("hasReturned", false)?,
         replicas: replicas.into_iter().flatten().map(replica_from).collect::<Result<_, _>>()?,

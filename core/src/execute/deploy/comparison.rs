@@ -30,7 +30,8 @@ impl Deployment {
             let history = self.history.get_or_insert_with(|| History::after(&deployed));
             history.accept(&request.accept_changes);
             if let Some(observed) = observed {
-                history.take(&request.inspections, observed);
+                let is_new_build = self.state.undo().is_none();
+                history.take(&request.inspections, observed, is_new_build);
             }
         } else if self.reordered.is_empty() {
             // A driver that does not inspect may take over, unless it would have to restore a replica order.
@@ -152,8 +153,14 @@ impl Turn<'_, '_> {
         let history = self.deployment.history.as_ref()?;
         let ids = self.deployment.unchecked(|member| member.state == MemberState::Finished);
         if !ids.is_empty() {
+            let is_early = |id: &BrokerId| history.awaits_retention(*id, self.request.now);
+            let awaited = if !self.deployment.state.is_undoing() && ids.iter().any(is_early) {
+                "first retention run"
+            } else {
+                "configs and start offsets"
+            };
             return Some(format!(
-                "waiting for the configs and start offsets of {}, which may not lead until then",
+                "waiting for the {awaited} of {}, which may not lead until then",
                 named(&ids)
             ));
         }

@@ -22,9 +22,15 @@ pub(super) fn restore_order(
         let message = "the deployment is cancelled, but the replica order is not restored; cancel it again";
         return DeployStep::new(StepStatus::Stopped, message);
     };
-    let is_due = |id| deployment.history.as_ref().is_some_and(|it| it.is_due(id));
+    // For a broker that has to apply its retention first, the time for the comparison begins after that.
+    let is_awaited = |id| {
+        deployment.history.as_ref().is_some_and(|it| {
+            it.is_due(id) && elapsed < COMPARISON_SECONDS
+                || it.awaits_retention(id, now.saturating_sub(COMPARISON_SECONDS))
+        })
+    };
     let mut actions = Vec::new();
-    if elapsed >= COMPARISON_SECONDS || !deployment.brokers.iter().any(|member| is_due(member.id)) {
+    if !deployment.brokers.iter().any(|member| is_awaited(member.id)) {
         actions = Leadership::new(deployment, observed, &[]).commit(deployment, observed);
         if actions.is_empty() {
             let trusts = Trusts::new(deployment);

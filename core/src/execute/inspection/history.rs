@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     configs::{Configs, Values, redacted},
-    guards::{CLEANUP, GUARDS, Guard},
+    defaults::{inheriting_topics, is_topic_default, known_configs},
+    guards::{CLEANUP, GUARDS, Guard, RETENTION_SIZE, RETENTION_TIME},
     logs::Logs,
     reading::{InspectedBroker, Inspection},
     restart::{Restart, Restarts},
@@ -29,6 +30,8 @@ const INTERVAL_SECONDS: u64 = 5;
 const PARTITIONS_PER_SECOND: u64 = 200;
 /// A reading describes the present for this long after the next one is due.
 const FRESH_SECONDS: u64 = 30;
+/// Kafka first applies its retention 30 s after it has loaded its logs, which is before it is in sync. The rest is for that run.
+const FIRST_RETENTION_SECONDS: u64 = 35;
 
 /// What the inspections have shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,7 +39,7 @@ const FRESH_SECONDS: u64 = 30;
 pub(in crate::execute) struct History {
     pub(super) former: Configs,
     pub(super) current: Configs,
-    /// The brokers whose configs may not be read. Only their racks are compared.
+    /// The brokers whose configs may not be read. Only their racks and their defaults for topics are compared.
     pub(super) denied: BTreeSet<BrokerId>,
     /// The brokers that reported no start offsets even before their restart.
     pub(super) blind: BTreeSet<BrokerId>,
@@ -119,9 +122,27 @@ impl History {
         now.saturating_sub(read) <= self.interval.saturating_add(FRESH_SECONDS)
     }
 
+    /// Returns whether a config could be read, both before the restart and after it.
+    fn can_compare(&self, guard: &Guard, broker: BrokerId) -> bool {
+        let shows = |configs: &Configs| guard.setting(configs, broker).is_some();
+        !self.denied.contains(&broker)
+            || shows(&self.former) && (!self.current.has(broker) || shows(&self.current))
+    }
+
+    /// Returns whether only the records that a broker deletes can show its retention.
+    pub(super) fn hides_retention(&self, broker: BrokerId) -> bool {
+        ![RETENTION_TIME, RETENTION_SIZE, CLEANUP].iter().all(|guard| self.can_compare(guard, broker))
+    }
+
+    /// Returns whether such a broker has yet to apply its retention. As a leader, it would delete from all replicas.
+    pub(in crate::execute) fn awaits_retention(&self, broker: BrokerId, now: u64) -> bool {
+        let Some(Restart::Due { since }) = self.restart_of(broker) else { return false };
+        self.hides_retention(broker) && now < since.saturating_add(FIRST_RETENTION_SECONDS)
+    }
+
     /// Returns the dangerous changes of a broker, including the accepted ones.
     pub(super) fn violations(&self, broker: BrokerId) -> impl Iterator<Item = &'static Guard> {
-        let is_known = move |it: &Guard| it.name == BROKER_RACK || !self.denied.contains(&broker);
+        let is_known = move |it: &Guard| it.name == BROKER_RACK || self.can_compare(it, broker);
         GUARDS.iter().filter(move |it| {
             self.current.has(broker) && is_known(it) && it.is_violated(&self.former, &self.current, broker)
         })
@@ -148,13 +169,18 @@ impl History {
             former,
             current,
             accepted,
-            is_denied: !denied.is_empty(),
+            is_denied: denied.iter().any(|id| self.hides_retention(*id)),
             has_other_policy: !self.distrusted.is_empty(),
         })
     }
 
-    /// Takes the answers since the previous step.
-    pub(in crate::execute) fn take(&mut self, inspections: &[Inspection], observed: &Observed<'_>) {
+    /// Takes the answers since the previous step. Only a new build has to wait for its first retention run.
+    pub(in crate::execute) fn take(
+        &mut self,
+        inspections: &[Inspection],
+        observed: &Observed<'_>,
+        is_new_build: bool,
+    ) {
         for inspection in inspections {
             for broker in &inspection.brokers {
                 if self.restart_of(broker.broker).is_some_and(|it| it != Restart::Compared) {
@@ -162,12 +188,12 @@ impl History {
                 }
             }
             if inspection.brokers.iter().all(|it| !it.has_returned) {
-                self.take_round(inspection, observed);
+                self.take_round(inspection, observed, is_new_build);
             }
         }
     }
 
-    fn take_round(&mut self, inspection: &Inspection, observed: &Observed<'_>) {
+    fn take_round(&mut self, inspection: &Inspection, observed: &Observed<'_>, is_new_build: bool) {
         let at = inspection.at_millis / 1000;
         let described = || inspection.brokers.iter().filter(|it| it.configs.is_some() || it.is_denied);
         for broker in described() {
@@ -202,6 +228,7 @@ impl History {
                         self.blind.remove(&id);
                     }
                 }
+                Some(_) if is_new_build && self.awaits_retention(id, at) => {}
                 Some(restart) if restart.is_back(inspection.at_millis) => {
                     let is_read =
                         !own.has_unread || self.blind.contains(&id) || self.accepted.contains(RECORDS);
@@ -219,8 +246,9 @@ impl History {
 
     fn take_configs(&mut self, broker: &InspectedBroker, at_millis: u64, observed: &Observed<'_>) {
         let id = broker.broker;
-        let given = broker.configs.iter().flatten();
-        let mut values: Values = given.map(|(name, value)| (name.clone(), redacted(name, value))).collect();
+        let given = known_configs(broker).unwrap_or_default();
+        let mut values: Values =
+            given.iter().map(|(name, value)| (name.clone(), redacted(name, value))).collect();
         let rack = observed.brokers.iter().find(|it| it.id == id).map(|it| &it.rack);
         if let Some(rack) = rack.filter(|rack| **rack != Rack::Unknown && !values.contains_key(BROKER_RACK)) {
             values.insert(BROKER_RACK.into(), redacted(BROKER_RACK, rack.name().unwrap_or_default()));
@@ -232,15 +260,17 @@ impl History {
             }
             Some(restart) if restart.is_back(at_millis) => {
                 // A danger that is known stays, even if the permission is then withdrawn.
-                if broker.is_denied && self.is_endangering(id) && !self.denied.contains(&id) {
+                let is_hidden = |it: &Guard| !it.is_among(&self.accepted) && !values.contains_key(it.name);
+                if broker.is_denied && self.violations(id).any(is_hidden) {
                     return;
                 }
                 self.current.insert(id, &values);
-                // Without the permission before the restart, there is still only the rack to compare with.
+                // Without the permission before the restart, there are still only the rack and the defaults to compare with.
+                let needs_permission = |name: &str| name != BROKER_RACK && !is_topic_default(name);
                 if self
                     .former
                     .names(id)
-                    .any(|name| name != BROKER_RACK && self.former.get(id, name).is_some())
+                    .any(|name| needs_permission(name) && self.former.get(id, name).is_some())
                 {
                     self.denied.remove(&id);
                 }
@@ -287,7 +317,7 @@ impl History {
         let topics = self.logs.plan(observed, &retentions, &watched, now.saturating_mul(1000));
         let count: usize = topics.iter().map(|it| it.partitions.len()).sum();
         self.interval = INTERVAL_SECONDS + count as u64 / PARTITIONS_PER_SECOND;
-        InspectionWork { configs, topics, restarting }
+        InspectionWork { configs, topics, restarting, inheriting_topics: inheriting_topics(observed) }
     }
 }
 

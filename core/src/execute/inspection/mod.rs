@@ -9,6 +9,7 @@
 //! `successors` compares replicas with their leaders.
 
 mod configs;
+mod defaults;
 mod guards;
 pub(super) mod history;
 mod log;

@@ -28,6 +28,8 @@ pub struct InspectedBroker {
     pub has_returned: bool,
     /// Its replicas.
     pub replicas: Vec<InspectedReplica>,
+    /// If it is denied, the configs that this broker describes for `inheritingTopics`, except the topics' own.
+    pub topic_defaults: Option<BTreeMap<String, String>>,
 }
 
 /// One replica, as its own broker reports it.
@@ -60,7 +62,7 @@ impl InspectedBroker {
     /// Creates the answers of a broker, without configs.
     #[must_use]
     pub const fn new(broker: BrokerId, replicas: Vec<InspectedReplica>) -> Self {
-        Self { broker, configs: None, is_denied: false, has_returned: false, replicas }
+        Self { broker, configs: None, is_denied: false, has_returned: false, replicas, topic_defaults: None }
     }
 }
 

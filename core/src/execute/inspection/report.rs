@@ -287,10 +287,9 @@ impl History {
     fn gaps(&self, observed: Option<&Observed<'_>>) -> Vec<String> {
         let mut warnings = Vec::new();
         if !self.denied.is_empty() {
-            warnings.push(
-                "the brokers' configs are not compared: this user needs DescribeConfigs on the cluster"
-                    .into(),
-            );
+            let knows_defaults = !self.denied.iter().any(|id| self.hides_retention(*id));
+            let except = if knows_defaults { ", except for their default retention" } else { "" };
+            warnings.push(format!("the brokers' configs are not compared{except}: this user needs DescribeConfigs on the cluster"));
         }
         let unknown: Vec<BrokerId> =
             self.restarts.keys().copied().filter(|id| !self.former.has(*id)).collect();

@@ -7,6 +7,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     configs::Configs,
+    defaults::{inheriting_topics, known_configs},
     history::{RECORDS, accepts_loss_in},
     log::replica_on,
     reading::{InspectedReplica, Inspection},
@@ -71,7 +72,11 @@ pub(in crate::execute) fn compare_successors(
     }
     let Some(first) = rounds.first() else {
         let configs = observed.brokers.iter().map(|it| it.id).filter(|id| observed.is_live(*id)).collect();
-        return Compared::Needs(InspectionWork { configs, ..InspectionWork::default() });
+        return Compared::Needs(InspectionWork {
+            configs,
+            inheriting_topics: inheriting_topics(observed),
+            ..InspectionWork::default()
+        });
     };
     let limits = Limits::of(first, observed);
     let Some(second) = rounds.get(1) else {
@@ -207,7 +212,7 @@ impl<'o, 'a> Limits<'o, 'a> {
     fn of(round: &Inspection, observed: &'o Observed<'a>) -> Self {
         let mut configs = Configs::default();
         for answer in &round.brokers {
-            if let Some(values) = &answer.configs {
+            if let Some(values) = &known_configs(answer) {
                 configs.insert(answer.broker, values);
             }
         }

@@ -17,6 +17,9 @@ pub struct InspectionWork {
     pub topics: Vec<TopicToInspect>,
     /// The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again.
     pub restarting: Vec<BrokerId>,
+    /// If a broker's configs may not be read, ask it for those of these topics. They show its defaults.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub inheriting_topics: Vec<String>,
 }
 
 /// The partitions of a topic whose replicas a driver must read.

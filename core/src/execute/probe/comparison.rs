@@ -51,7 +51,7 @@ pub(super) fn compare(
     if !request.measures_baseline {
         history.accept(&request.accept_changes);
     }
-    history.take(&request.inspections, observed);
+    history.take(&request.inspections, observed, true);
     let is_unread = |id: &BrokerId| {
         observed.is_live(*id) && (history.is_unchecked(*id) || !history.knows(*id, request.now))
     };

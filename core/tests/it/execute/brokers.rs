@@ -105,6 +105,12 @@ impl Brokers {
             let mut configs: BTreeMap<_, _> =
                 pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect();
             configs.retain(|_, value| value != "-");
+            if self.is_denied && !work.inheriting_topics.is_empty() {
+                let renamed = changes.iter().map(|(name, value)| (name.trim_start_matches("log."), *value));
+                let inherited = TOPIC_CONFIGS.iter().copied().chain(renamed);
+                answer.topic_defaults =
+                    Some(inherited.map(|(name, value)| (name.into(), value.into())).collect());
+            }
             (answer.configs, answer.is_denied) = ((!self.is_denied).then_some(configs), self.is_denied);
         }
         for (topic, wanted) in

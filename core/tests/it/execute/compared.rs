@@ -128,6 +128,59 @@ fn without_the_permission_to_read_configs_the_deployment_warns_and_still_notices
 }
 
 #[test]
+fn a_broker_with_an_unknown_retention_leads_only_after_it_has_first_applied_it() {
+    for is_cancelled in [false, true] {
+        let mut deployer = changing(SHORT);
+        deployer.brokers.is_denied = true;
+        deployer.distort = |it| {
+            if it.events.iter().any(|(at, id, is_up)| (*id, *is_up) == (4, true) && it.kafka.now >= at + 30) {
+                deleting(it);
+            }
+        };
+        let step = deployer.until(|step| step.message.starts_with("waiting"));
+        assert_eq!(
+            step.message,
+            "waiting for the first retention run of broker 4, which may not lead until then"
+        );
+        if is_cancelled {
+            deployer.crash();
+            (deployer.request.cancel, deployer.request.has_undo) = (true, false);
+        }
+        assert_eq!(comparison(&deployer.finish()).held, ["records:t"]);
+        assert!(deployer.led_with_new_build.is_empty());
+    }
+}
+
+#[test]
+fn an_undo_does_not_wait_for_the_retention_of_the_old_build() {
+    let mut deployer = changing(&[]);
+    deployer.brokers.is_denied = true;
+    deployer.until(|step| step.message.starts_with("waiting for the first retention run"));
+    deployer.crash();
+    deployer.request.cancel = true;
+    assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+    assert_eq!(deployer.kafka.replicas("t"), Deployer::new().kafka.replicas("t"));
+}
+
+#[test]
+fn without_the_permission_a_topic_shows_the_defaults_and_nothing_is_awaited() {
+    let run = |configs, is_denied| {
+        let mut deployer = changing(configs);
+        deployer.brokers.is_denied = is_denied;
+        deployer.request.topic_overrides.insert("t".into(), Vec::new());
+        (deployer.finish(), deployer)
+    };
+    assert_eq!(run(&[], true).1.kafka.now, run(&[], false).1.kafka.now);
+
+    let (step, mut deployer) = run(SHORT, true);
+    assert_eq!(comparison(&step).held, ["log.retention.ms"]);
+    // The danger stays known when no topic shows it any more.
+    deployer.request.topic_overrides.clear();
+    assert_eq!(comparison(&deployer.finish()).held, ["log.retention.ms"]);
+    assert!(deployer.led_with_new_build.is_empty());
+}
+
+#[test]
 fn a_broker_that_cannot_be_compared_does_not_lead() {
     let mut deployer = changing(&[]);
     deployer.distort = |it| it.brokers.silent.clone_from(&it.upgraded);

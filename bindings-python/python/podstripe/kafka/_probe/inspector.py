@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import closing
 from typing import TYPE_CHECKING, Any
 
-from kafka.admin import ConfigResourceType
+from kafka.admin import ConfigResourceType, ConfigSourceType
 from kafka.errors import ClusterAuthorizationFailedError
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 from kafka.protocol.consumer import ListOffsetsRequest
@@ -112,6 +112,12 @@ class Inspector:
 
         for id, response in (await ask_each(work.configs, _configs_request)).items():
             answers[id] |= _configs_in(response.results[0])
+        if work.inheriting_topics:
+            denied = [id for id, answer in answers.items() if answer.get("is_denied")]
+            for id, response in (
+                await ask_each(denied, lambda _: _topic_configs_request(work.inheriting_topics))
+            ).items():
+                answers[id]["topic_defaults"] = _defaults_in(response.results)
         # A follower adopts its leader's start. Read in this order, it is ahead only if it has deleted records itself.
         for wanted in (followed, led, searched):
             await read_offsets(wanted)
@@ -177,6 +183,18 @@ def _configs_in(result: Any) -> dict[str, Any]:
     if result.error_code:
         return {"is_denied": result.error_code == ClusterAuthorizationFailedError.errno}
     return {"configs": {it.name: "" if it.is_sensitive else it.value or "" for it in result.configs}}
+
+
+def _topic_configs_request(topics: Iterable[str]) -> Any:
+    return DescribeConfigsRequest(resources=[(ConfigResourceType.TOPIC, name, None) for name in topics])
+
+
+def _defaults_in(results: list[Any]) -> dict[str, str] | None:
+    """Returns the configs that the topics inherit, or `None` if one of the topics was not described."""
+    if any(result.error_code for result in results):
+        return None
+    configs = (it for result in results for it in result.configs if it.value and not it.is_sensitive)
+    return {it.name: it.value for it in configs if it.config_source != ConfigSourceType.DYNAMIC_TOPIC_CONFIG}
 
 
 def _offsets_request(timestamps: Mapping[Place, int]) -> Any:
