@@ -63,10 +63,12 @@ pub(super) fn hand_back(
         ));
     }
     if !not_helped.is_empty() {
-        parts.push(format!(
-            "could not hand back {}: no in-sync replica has the old build, or Kafka rejects the new order",
-            listed(&not_helped)
-        ));
+        let reason = if observed.hides_moves() {
+            "the reassignments cannot be listed"
+        } else {
+            "no in-sync replica has the old build, or Kafka rejects the new order"
+        };
+        parts.push(format!("could not hand back {}: {reason}", listed(&not_helped)));
     }
     not_helped.truncate(MAX_NAMED);
     Some(HandBack { brokers, reordered, not_helped, message: parts.join("; ") })

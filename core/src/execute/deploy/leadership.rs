@@ -6,6 +6,7 @@
 //! 2. No data is copied: a list keeps its members.
 //! 3. Every list gets its original order back, whenever the driver is killed.
 //! 4. A partition that someone else changes is theirs. While it moves it is left alone, and its new list is the original.
+//!    While the reassignments cannot be listed, any partition may be moving, so no list is changed.
 //!
 //! The wanted order is a function of the original order and of the [`Trust`] in each replica. Every step compares it with
 //! the cluster, so handing back and restoring are the same operation.
@@ -15,6 +16,7 @@ use alloc::vec::Vec;
 use super::{
     deployment::Deployment,
     handed_back::{MAX_TRIES, Reorder},
+    state::State,
     trust::{Trust, Trusts},
 };
 use crate::{
@@ -77,12 +79,15 @@ fn wanted_order(
 impl<'a> Leadership<'a> {
     /// Compares the cluster with the wanted leadership. The brokers in `electing` also get their partitions back.
     pub(super) fn new(deployment: &Deployment, observed: &Observed<'a>, electing: &[BrokerId]) -> Self {
-        let (trusts, mut found) = (Trusts::new(deployment), Self::default());
+        let trusts = Trusts::new(deployment);
+        let mut found = Self::default();
+        let hides_moves = observed.hides_moves();
         for topic in &observed.state.topics {
             let entries = deployment.reordered.get(&topic.name);
             for now in &topic.partitions {
                 let entry = entries.and_then(|it| it.get(&now.partition));
-                if now.is_moving() {
+                let may_be_moving = hides_moves && entry.is_some_and(|it| !it.describes(topic, now));
+                if now.is_moving() || may_be_moving {
                     found.kept.extend(entry.map(|it| (topic.name.as_str(), now.partition, it.clone())));
                 } else if entry.is_some()
                     || now.replicas.iter().any(|id| trusts.is_limited(*id))
@@ -123,10 +128,11 @@ impl<'a> Leadership<'a> {
                 kept.extend(stored.map(|it| (topic, partition, it)));
                 continue;
             }
-            if reorders {
+            let is_withheld = reorders && observed.hides_moves();
+            if reorders && !is_withheld {
                 actions.push(ClusterAction::reassign(topic, partition, entry.latest()));
             }
-            if elects {
+            if elects && !is_withheld {
                 elections.push(ClusterAction::on(ActionKind::Elect, topic, partition));
             }
             // Losing this partition would look like a dropout.
@@ -137,7 +143,9 @@ impl<'a> Leadership<'a> {
                     (member.witness, member.epoch) = (None, None);
                 }
             }
-            entry.tries = entry.tries.saturating_add(1).min(MAX_TRIES);
+            // A deployment waits until a withheld order can be sent. A failure or an undo must not, so there it counts as a try.
+            let is_awaited = is_withheld && matches!(deployment.state, State::Deploying { .. });
+            entry.tries = if is_awaited { 1 } else { entry.tries.saturating_add(1).min(MAX_TRIES) };
             kept.push((topic, partition, entry));
         }
         earlier.retain(|topic, _| !is_complete && !observed.topics.contains_key(topic.as_str()));

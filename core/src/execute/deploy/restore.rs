@@ -32,7 +32,7 @@ pub(super) fn restore_order(
     let mut actions = Vec::new();
     if !deployment.brokers.iter().any(|member| is_awaited(member.id)) {
         actions = Leadership::new(deployment, observed, &[]).commit(deployment, observed);
-        if actions.is_empty() {
+        if actions.is_empty() && !observed.hides_moves() {
             let trusts = Trusts::new(deployment);
             let result = if deployment.reordered.is_empty() {
                 ", and the replica order is restored; Kafka's next election lets every broker lead again"

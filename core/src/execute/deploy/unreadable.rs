@@ -37,7 +37,7 @@ pub(super) fn why_unreadable(cluster: &Snapshot) -> Option<String> {
 
 /// Returns why a snapshot says nothing reliable about brokers and replicas, if it does not.
 pub(super) fn unreliable(observed: &Observed<'_>) -> Option<String> {
-    if observed.snapshot.quorum.is_none() && observed.lacks(&[Fact::Reassignments]).is_some() {
+    if observed.snapshot.quorum.is_none() && observed.hides_moves() {
         return Some("the controller does not answer".into());
     }
     observed.lacks(&[Fact::Topics, Fact::HiddenTopics]).filter(|_| observed.state.topics.is_empty())

@@ -1,6 +1,9 @@
 //! Hand-backs of the leadership, and the experiment with a stopped application. `APPLY_RUNS` sets the number of runs.
 
-use podstripe::execute::{ActionKind, DeployStep, ProbeOutcome, StepStatus};
+use podstripe::{
+    execute::{ActionKind, DeployStep, ProbeOutcome, StepStatus},
+    state::{Fact, Unknown},
+};
 
 use super::{
     compared::{changing, deleting},
@@ -137,6 +140,52 @@ fn an_order_that_kafka_does_not_restore_is_reported_and_does_not_stop_the_undo()
     let step = deployer.finish();
     assert_eq!(step.message, "the deployment was undone");
     assert_eq!(step.hand_back.unwrap().message, "the replica order of 2 partitions is not restored");
+}
+
+#[test]
+fn no_list_is_reordered_while_the_reassignments_cannot_be_listed() {
+    let reorders = |it: &Deployer| it.times.iter().filter(|(kind, _)| *kind == ActionKind::Reassign).count();
+    for has_undo in [true, false] {
+        let mut deployer = watching(blocking);
+        deployer.until(|step| step.hand_back.is_some());
+        let before = reorders(&deployer);
+        deployer.distort = |it| {
+            it.request
+                .cluster
+                .unknown
+                .push(Unknown { what: Fact::Reassignments, why: "NOT_CONTROLLER".into() });
+        };
+        deployer.crash();
+        (deployer.request.cancel, deployer.request.has_undo) = (true, has_undo);
+        assert_eq!(deployer.finish().status, StepStatus::Stopped);
+        assert_eq!((reorders(&deployer), deployer.upgraded.is_empty()), (before, has_undo));
+
+        deployer.distort = |_| {};
+        assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+        assert_restored(&deployer);
+    }
+}
+
+#[test]
+fn a_deployment_does_not_end_before_it_could_restore_the_order() {
+    let mut deployer = Deployer::new();
+    deployer.distort = |it| {
+        if it.upgraded.contains(&3) {
+            it.brokers.silent.insert(3);
+        }
+    };
+    deployer.until(|step| step.message.starts_with("comparing broker 3"));
+    deployer.brokers.silent.clear();
+    let until = deployer.kafka.now + 20;
+    deployer.distort = |it| {
+        it.request.cluster.unknown.push(Unknown { what: Fact::Reassignments, why: "NOT_CONTROLLER".into() });
+    };
+    while deployer.kafka.now < until {
+        assert_eq!(deployer.until(|_| true).status, StepStatus::Running);
+    }
+    deployer.distort = |_| {};
+    assert_eq!(deployer.finish().status, StepStatus::Done);
+    assert_restored(&deployer);
 }
 
 #[test]
