@@ -66,6 +66,12 @@ pub(super) fn begin(
                 request.soak()
             )
         };
+        let collects_evidence = request.has_probe || request.watches_traffic || request.inspects_brokers;
+        if collects_evidence && request.deadline() < request.evidence_deadline() {
+            let limit = request.evidence_deadline();
+            message =
+                format!("{message}; wait up to {limit} s for evidence, although the deadline is shorter");
+        }
         if request.has_probe {
             message += "; probe all brokers as a client throughout";
         }

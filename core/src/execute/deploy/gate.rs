@@ -54,7 +54,7 @@ impl Turn<'_, '_> {
         if self.waits_for_evidence()
             && let Some(reason) = hold(self).or_else(|| self.unfinished_test())
         {
-            return Ok(wait(&reason, self.elapsed(), self.probe_deadline()));
+            return Ok(wait(&reason, self.elapsed(), self.request.evidence_deadline()));
         }
         let Some(next) = self.deployment.next() else { return Ok(Outcome::Advance(Event::NoBrokerLeft)) };
         if let Some(waiting) = self.obstacle(next)? {
@@ -67,7 +67,7 @@ impl Turn<'_, '_> {
     fn gate_deadline(&self) -> u64 {
         let measuring =
             if self.request.watches_traffic { self.request.thresholds.baseline_seconds } else { 0 };
-        self.probe_deadline() + u64::from(measuring)
+        self.request.evidence_deadline() + u64::from(measuring)
     }
 
     /// Returns whether missing evidence delays the next restart. It delays an undo only briefly.

@@ -158,6 +158,11 @@ impl DeployRequest {
         self.deadline_seconds.unwrap_or(900).into()
     }
 
+    /// Returns the time limit of a wait for evidence, which a short deadline does not make impossible.
+    pub(super) fn evidence_deadline(&self) -> u64 {
+        self.deadline().max(self.thresholds.history_seconds().into())
+    }
+
     /// Returns a partition's leader epoch, if it is known.
     pub(super) fn leader_epoch(&self, topic: &str, partition: i32) -> Option<i32> {
         let epoch = self.leader_epochs.get(topic)?.get(usize::try_from(partition).ok()?);

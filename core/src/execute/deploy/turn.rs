@@ -69,11 +69,6 @@ impl Turn<'_, '_> {
         wait(reason, self.elapsed(), self.request.deadline())
     }
 
-    /// Returns the time limit of a wait for samples, which a short deadline does not make impossible.
-    pub(super) fn probe_deadline(&self) -> u64 {
-        self.request.deadline().max(self.request.thresholds.history_seconds().into())
-    }
-
     /// Reports work in progress, which fails at the deadline.
     pub(super) fn work(&self, what: String, actions: Vec<ClusterAction>) -> Outcome {
         let deadline = self.request.deadline();

@@ -119,8 +119,10 @@ impl Turn<'_, '_> {
         let (unfinished, missing) = (self.unfinished_test(), missing_evidence(self));
         let inconclusive = missing.map(|it| format!("the probe is inconclusive: {}", it.message));
         let obstacle = held.clone().or_else(|| unfinished.clone()).or(inconclusive);
-        if let Some(reason) = obstacle.as_ref().filter(|_| now.saturating_sub(end) >= self.probe_deadline()) {
-            return Some(wait(reason, now - end, self.probe_deadline()));
+        if let Some(reason) =
+            obstacle.as_ref().filter(|_| now.saturating_sub(end) >= self.request.evidence_deadline())
+        {
+            return Some(wait(reason, now - end, self.request.evidence_deadline()));
         }
         let is_over = now >= end && obstacle.is_none();
         let message = match (unfinished, missing) {

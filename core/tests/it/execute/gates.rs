@@ -201,3 +201,12 @@ fn commands_get_the_host_that_a_broker_had_before_the_new_build() {
     deployer.crash();
     assert_eq!(deployer.until(|step| !step.actions.is_empty()).actions[0].host.as_deref(), Some("k4"));
 }
+
+#[test]
+fn a_deadline_that_is_too_short_for_evidence_is_named_before_the_first_restart() {
+    for (deadline, is_named) in [(119, true), (120, false)] {
+        let mut deployer = Deployer::new();
+        deployer.request.deadline_seconds = Some(deadline);
+        assert_eq!(deployer.decide().message.contains("wait up to 120 s for evidence"), is_named);
+    }
+}
