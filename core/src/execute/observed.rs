@@ -14,8 +14,8 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     sorting::CollectByInsertion as _,
     state::{
-        BrokerThrottle, ClusterState, Coverage, Fact, Marks, PartitionState, Settings, Snapshot, TopicState,
-        ids_where, lists_unread_rule,
+        BrokerThrottle, ClusterState, Coverage, Fact, Marks, NO_SIZES, PartitionState, Settings, Snapshot,
+        TopicState, ids_where, lists_unread_rule,
     },
 };
 
@@ -26,6 +26,8 @@ pub(super) struct Observed<'a> {
     pub(super) state: &'a ClusterState,
     pub(super) topics: Topics<'a>,
     pub(super) version: KafkaVersion,
+    /// Only `apply` has sizes.
+    pub(super) sizes: &'a Sizes,
     by_id: BTreeMap<BrokerId, &'a Broker>,
     live: BrokerIndex,
     pub(super) throttles: BTreeMap<BrokerId, &'a BrokerThrottle>,
@@ -48,6 +50,7 @@ impl<'a> Observed<'a> {
         Ok(Self {
             snapshot,
             overrides,
+            sizes: &NO_SIZES,
             brokers,
             state,
             topics: topics_of(state),
@@ -80,19 +83,14 @@ impl<'a> Observed<'a> {
     }
 
     /// Returns the facts that a plan is checked against.
-    pub(super) fn known<'k>(
-        &'k self,
-        judge: &'k Judge<'k>,
-        sizes: &'k Sizes,
-        disks: &'k DiskLimits,
-    ) -> Known<'k> {
+    pub(super) fn known<'k>(&'k self, judge: &'k Judge<'k>, disks: &'k DiskLimits) -> Known<'k> {
         let Snapshot { settings, kafka_version, .. } = self.snapshot;
         Known {
             judge: Some(judge),
             current: Some(self.state),
             coverage: if self.snapshot.has_all_topics() { Coverage::Complete } else { Coverage::Partial },
             has_implied_topics: false,
-            sizes: Some(sizes),
+            sizes: Some(self.sizes),
             disks: Some(disks),
             min_isr: settings.min_insync_replicas,
             version: kafka_version.as_deref().and_then(KafkaVersion::parse),

@@ -10,6 +10,7 @@ use alloc::{
     string::String,
     vec::Vec,
 };
+use hashbrown::HashTable;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, ReplicaSize};
@@ -69,8 +70,8 @@ pub(crate) static NO_SIZES: Sizes = Sizes {
 pub(crate) struct SizesBuilder {
     sizes: Sizes,
     topics: Vec<(Box<str>, Vec<Log>)>,
-    /// The index of each topic by the hash of its name. Comparing names that share a prefix is several times slower.
-    by_hash: BTreeMap<u64, usize>,
+    /// The index of each topic by the hash of its name. Searching a B-tree for each replica is several times slower.
+    by_hash: HashTable<usize>,
     count: u32,
 }
 
@@ -91,18 +92,17 @@ impl SizesBuilder {
     /// Adds a log. Returns whether it is the first of its topic.
     #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn add_log(&mut self, topic: &str, log: Log) -> bool {
-        let (known, mut hash) = (self.topics.len(), xxh3_64(topic.as_bytes()));
-        let logs = loop {
-            let at = *self.by_hash.entry(hash).or_insert(known);
-            if at == known {
-                self.topics.push((topic.into(), Vec::new()));
-            }
-            match self.topics.get_mut(at) {
-                Some((name, logs)) if **name == *topic => break logs,
-                _ => hash = hash.wrapping_add(1),
-            }
-        };
-        logs.push(Log { position: self.count, ..log });
+        let known = self.topics.len();
+        let name_at = |at: &usize| self.topics.get(*at).map_or("", |(name, _)| name);
+        let hash = |name: &str| xxh3_64(name.as_bytes());
+        let entry = self.by_hash.entry(hash(topic), |at| name_at(at) == topic, |at| hash(name_at(at)));
+        let at = *entry.or_insert(known).get();
+        if at == known {
+            self.topics.push((topic.into(), Vec::new()));
+        }
+        if let Some((_, logs)) = self.topics.get_mut(at) {
+            logs.push(Log { position: self.count, ..log });
+        }
         self.count = self.count.saturating_add(1);
         if let Some(bytes) = self.sizes.dir_bytes.get_mut(log.dir as usize) {
             *bytes += i128::from(log.size);
@@ -137,11 +137,17 @@ impl From<&LogDirs> for Sizes {
         for LogDir { broker, log_dir } in dirs {
             indexes.insert((*broker, log_dir.as_str()), builder.add_dir(*broker, log_dir, None));
         }
-        for row in sizes {
-            let dir = indexes.entry((row.broker, &row.log_dir));
-            let dir = *dir.or_insert_with(|| builder.add_dir(row.broker, &row.log_dir, None));
-            builder
-                .add_log(&row.topic, Log::new(row.partition, dir, row.size, row.offset_lag, row.is_future));
+        for rows in sizes.chunk_by(|left, right| left.broker == right.broker && left.log_dir == right.log_dir)
+        {
+            let Some(ReplicaSize { broker, log_dir, .. }) = rows.first() else { continue };
+            let dir =
+                *indexes.entry((*broker, log_dir)).or_insert_with(|| builder.add_dir(*broker, log_dir, None));
+            for row in rows {
+                builder.add_log(
+                    &row.topic,
+                    Log::new(row.partition, dir, row.size, row.offset_lag, row.is_future),
+                );
+            }
         }
         builder.finish()
     }

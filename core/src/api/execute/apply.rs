@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
-    inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, saved_plan_from},
+    inputs::{OBSERVATION, OVERRIDE, RUN, facts_from, labelled, now_from, saved_plan_from},
     inspections::{TOPIC_OVERRIDES, accepted_from, inspections_from, overrides_from},
 };
 use crate::{
@@ -13,8 +13,9 @@ use crate::{
         parts,
     },
     error::{Error, ErrorCode},
-    execute::{ActionFailure, ApplyJournal, ApplyRequest},
+    execute::{ActionFailure, ApplyJournal, ApplyRequest, ApplyStep, apply_step_with_sizes},
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
+    state::ClusterFacts,
     value::{Field, Object, Value},
 };
 
@@ -82,38 +83,49 @@ impl ApplyRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        SIGNATURE.open(request, |object| {
-            let number = |name, most| object.optional_number(name, most, ErrorCode::InvalidRequest);
-            let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
-            let throttle =
-                object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
-            let (cluster, rules) = cluster_from(&object)?;
-            Ok(Self {
-                cluster,
-                now: now_from(&object)?,
-                plan: object.get("plan")?.as_ref().map(saved_plan_from).transpose()?,
-                journal: journal.map(ApplyJournal::from_text).transpose()?,
-                first: object.flag_or("first", false)?,
-                failures: failures_from(&object)?,
-                rules,
-                cancel: object.flag_or("cancel", false)?,
-                throttle: throttle.map(Into::into),
-                max_moves_per_broker: number("maxMovesPerBroker", i32::MAX)?,
-                max_disk_percent: number("maxDiskPercent", 100)?,
-                max_wait_seconds: number("maxWaitSeconds", i32::MAX)?,
-                allow_replication_factor_change: object.flag_or("allowReplicationFactorChange", false)?,
-                allow_isolation_violations: object.flag_or("allowIsolationViolations", false)?,
-                allow_blocked_writes: object.flag_or("allowBlockedWrites", false)?,
-                clear_throttles: object.flag_or("clearThrottles", false)?,
-                unthrottled: object.flag_or("unthrottled", false)?,
-                ignore_cluster_rule: object.flag_or("ignoreClusterRule", false)?,
-                created: object.get("created")?.as_ref().map(counts_from).transpose()?,
-                inspections: object.get("inspections")?.map(|_| inspections_from(&object)).transpose()?,
-                accept_changes: accepted_from(&object)?,
-                topic_overrides: overrides_from(&object)?,
-            })
+        SIGNATURE.open(request, |object| Self::read(&object, facts_from(&object)?))
+    }
+
+    fn read(object: &Object<'_>, facts: ClusterFacts<'_>) -> Result<Self, Error> {
+        let number = |name, most| object.optional_number(name, most, ErrorCode::InvalidRequest);
+        let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
+        let throttle =
+            object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
+        let (cluster, rules) = labelled(facts, object)?;
+        Ok(Self {
+            cluster,
+            now: now_from(object)?,
+            plan: object.get("plan")?.as_ref().map(saved_plan_from).transpose()?,
+            journal: journal.map(ApplyJournal::from_text).transpose()?,
+            first: object.flag_or("first", false)?,
+            failures: failures_from(object)?,
+            rules,
+            cancel: object.flag_or("cancel", false)?,
+            throttle: throttle.map(Into::into),
+            max_moves_per_broker: number("maxMovesPerBroker", i32::MAX)?,
+            max_disk_percent: number("maxDiskPercent", 100)?,
+            max_wait_seconds: number("maxWaitSeconds", i32::MAX)?,
+            allow_replication_factor_change: object.flag_or("allowReplicationFactorChange", false)?,
+            allow_isolation_violations: object.flag_or("allowIsolationViolations", false)?,
+            allow_blocked_writes: object.flag_or("allowBlockedWrites", false)?,
+            clear_throttles: object.flag_or("clearThrottles", false)?,
+            unthrottled: object.flag_or("unthrottled", false)?,
+            ignore_cluster_rule: object.flag_or("ignoreClusterRule", false)?,
+            created: object.get("created")?.as_ref().map(counts_from).transpose()?,
+            inspections: object.get("inspections")?.map(|_| inspections_from(object)).transpose()?,
+            accept_changes: accepted_from(object)?,
+            topic_overrides: overrides_from(object)?,
         })
     }
+}
+
+/// Returns the step for a request as plain data. The sizes skip their public form, which has two strings per replica.
+pub(crate) fn step_from_value(request: &Value) -> Result<ApplyStep, Error> {
+    SIGNATURE.open(request, |object| {
+        let mut facts = facts_from(&object)?;
+        let sizes = facts.sizes.take().unwrap_or_default();
+        apply_step_with_sizes(&ApplyRequest::read(&object, facts)?, &sizes)
+    })
 }
 
 fn counts_from(field: &Field<'_>) -> Result<BTreeMap<String, i32>, Error> {

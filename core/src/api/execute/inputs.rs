@@ -24,9 +24,21 @@ use crate::{
 
 /// Reads `cluster`, a snapshot as text, and the brokers and rules that the other fields make of it.
 pub(super) fn cluster_from(object: &Object<'_>) -> Result<(Snapshot, Option<RuledCluster>), Error> {
+    labelled(facts_from(object)?, object)
+}
+
+/// Reads `cluster` alone.
+pub(super) fn facts_from(object: &Object<'_>) -> Result<ClusterFacts<'static>, Error> {
     let field = object.required("cluster", "a snapshot")?;
     let hints = Hints { format: Some(Format::Snapshot), ..Hints::default() };
-    let observed = read_text("cluster", field.text("a snapshot", MAX_TEXT_BYTES)?, hints)?.take_facts();
+    Ok(read_text("cluster", field.text("a snapshot", MAX_TEXT_BYTES)?, hints)?.take_facts())
+}
+
+/// Returns the snapshot, and the brokers and rules that the other fields make of it.
+pub(super) fn labelled(
+    observed: ClusterFacts<'_>,
+    object: &Object<'_>,
+) -> Result<(Snapshot, Option<RuledCluster>), Error> {
     let Snapshot { brokers, settings, kafka_version, .. } = &observed.snapshot;
     let labels = Snapshot {
         brokers: brokers.clone(),

@@ -13,7 +13,7 @@ use super::{
     survey::{Position, Tracked},
 };
 use crate::{
-    analysis::{Feasibility, Sizes},
+    analysis::Feasibility,
     cluster::BrokerId,
     error::named,
     execute::observed::Observed,
@@ -53,27 +53,22 @@ fn behind(observed: &Observed<'_>, now: &PartitionState) -> Vec<BrokerId> {
 }
 
 /// Returns the backlog in bytes. It is negative if the leader has deleted segments that a new replica still has.
-fn backlog(observed: &Observed<'_>, sizes: &Sizes, topic: &TopicState, now: &PartitionState) -> Option<i64> {
-    let sizes = sizes.of(topic);
+fn backlog(observed: &Observed<'_>, topic: &TopicState, now: &PartitionState) -> Option<i64> {
+    let sizes = observed.sizes.of(topic);
     let size = i128::from(sizes.partition(now)?);
     let lacks = |id| size - i128::from(sizes.replica(now, id).unwrap_or(0));
     behind(observed, now).into_iter().map(lacks).sum::<i128>().try_into().ok()
 }
 
 /// Records the backlog of each running move at `time`.
-pub(super) fn watch(
-    moves: &mut [Tracked<'_, '_>],
-    observed: &Observed<'_>,
-    sizes: &Sizes,
-    time: u64,
-) -> Copies {
+pub(super) fn watch(moves: &mut [Tracked<'_, '_>], observed: &Observed<'_>, time: u64) -> Copies {
     let mut copies = Copies::default();
     for Tracked { name, entry, position, current, .. } in moves {
         let Some((topic, now)) = current.filter(|_| *position == Position::Running) else {
             entry.low = None;
             continue;
         };
-        let bytes = backlog(observed, sizes, topic, now);
+        let bytes = backlog(observed, topic, now);
         let blocks = Feasibility::in_flight(now, observed.version, |id| observed.status(id)).blocks;
         let is_lower = |low: &Low| bytes.is_some_and(|bytes| low.bytes.is_none_or(|low| bytes < low));
         let low = entry.low.filter(|low| !is_lower(low)).unwrap_or_else(|| {
@@ -83,8 +78,7 @@ pub(super) fn watch(
         entry.low = Some(low);
         let problem = blocks.first().map(|block| block.message(observed.version)).or_else(|| {
             let has_grown = bytes.map(|bytes| Some(bytes) > low.bytes);
-            (time.saturating_sub(low.at) >= STALL_SECONDS)
-                .then(|| cause(observed, sizes, topic, now, has_grown))
+            (time.saturating_sub(low.at) >= STALL_SECONDS).then(|| cause(observed, topic, now, has_grown))
         });
         copies.is_active |= problem.is_none();
         let bytes_left = bytes.map(|bytes| bytes.max(0).unsigned_abs().into());
@@ -103,16 +97,15 @@ pub(super) fn watch(
 /// Explains why a move that could finish is stalled. `has_grown` is `None` if its backlog is unknown.
 fn cause(
     observed: &Observed<'_>,
-    sizes: &Sizes,
     topic: &TopicState,
     now: &PartitionState,
     has_grown: Option<bool>,
 ) -> String {
     let behind = behind(observed, now);
-    let mut failed = observed.snapshot.log_dirs.iter().flat_map(|dirs| &dirs.failed);
-    if let Some(dir) =
-        failed.find(|dir| behind.contains(&dir.broker) && sizes.of(topic).replica(now, dir.broker).is_none())
-    {
+    let mut failed = observed.sizes.failed.iter();
+    if let Some(dir) = failed.find(|dir| {
+        behind.contains(&dir.broker) && observed.sizes.of(topic).replica(now, dir.broker).is_none()
+    }) {
         return format!(
             "log directory {} of broker {} has failed; repair it and restart the broker, or move the replica elsewhere",
             dir.log_dir, dir.broker
@@ -138,19 +131,14 @@ fn cause(
 }
 
 /// Returns whether the reassignments of others have changed in number, or their backlog has reached a new low.
-pub(super) fn others_progress(
-    run: &mut Run,
-    moves: &[Tracked<'_, '_>],
-    observed: &Observed<'_>,
-    sizes: &Sizes,
-) -> bool {
+pub(super) fn others_progress(run: &mut Run, moves: &[Tracked<'_, '_>], observed: &Observed<'_>) -> bool {
     let running = moves.iter().filter(|tracked| tracked.position == Position::Running);
     let own: BTreeSet<(&str, i32)> = running.map(|tracked| (tracked.name, tracked.entry.partition)).collect();
     let (mut count, mut bytes) = (0, 0_i64);
     for (topic, now) in observed.partitions() {
         if now.is_moving() && !own.contains(&(topic.name.as_str(), now.partition)) {
             count += 1;
-            bytes = bytes.saturating_add(backlog(observed, sizes, topic, now).unwrap_or(0));
+            bytes = bytes.saturating_add(backlog(observed, topic, now).unwrap_or(0));
         }
     }
     let has_changed = run.others.is_none_or(|(before, low)| count != before || bytes < low);

@@ -20,7 +20,7 @@ use super::{
 use crate::{
     analysis::{
         Consent, DiskLimits, Finding, FindingCode, InputFindings, NotChecked, Proposal, Purpose, RECREATED,
-        Reassignment, Review, Severity, Sizes, staleness,
+        Reassignment, Review, Severity, staleness,
     },
     error::{Error, count_of, named},
     execute::{
@@ -100,8 +100,8 @@ fn validate(
         return Ok(ApplyStep::rejected(findings, None));
     }
     let (mut run, adopted) = new_run(request, observed, plan, &targets);
-    let (sizes, pace) = (Sizes::new(request.cluster.log_dirs.as_ref()), Pace::of(&run));
-    let mut progress = progress(&survey(&mut run.topics, observed), &sizes, request.throttle, pace);
+    let pace = Pace::of(&run);
+    let mut progress = progress(&survey(&mut run.topics, observed), observed.sizes, request.throttle, pace);
     progress.bytes = progress.bytes_left;
     run.bytes = progress.bytes.and_then(|bytes| bytes.get().try_into().ok());
     if open.is_empty() {
@@ -125,7 +125,7 @@ fn validate(
         // The default limit is for moves, so it does not apply to a plan that only creates.
         let max_percent = if moved.is_empty() { request.max_disk_percent } else { run.max_disk_percent };
         let limits = DiskLimits { capacities: request.cluster.disks.clone(), max_percent };
-        let known = observed.known(judge, &sizes, &limits);
+        let known = observed.known(judge, &limits);
         let all: Vec<Row<'_>> = moved.iter().chain(&new).map(|target| target.row()).collect();
         let mut review =
             Review::of(Proposal { creates: true, purpose, ..Proposal::new(&all, &plan.details()) }, &known)?;

@@ -6,7 +6,7 @@ use crate::{
     analysis::{Consent, Finding, FindingCode, Known, Proposal, Purpose, Review, Severity},
     error::{Error, count_of},
     execute::{SavedPlan, observed::Observed, saved_plan::Target},
-    state::{Plan, PlanEntry, Sizes},
+    state::{Plan, PlanEntry},
 };
 
 /// Returns an error for each replica that would have to change its directory, or else a warning that they are ignored.
@@ -22,7 +22,7 @@ pub(super) fn check_directories(plan: &SavedPlan, observed: &Observed<'_>) -> Re
     if named.entries.is_empty() {
         return Ok(Vec::new());
     }
-    let shown = Sizes::new(observed.snapshot.log_dirs.as_ref()).shown_for(&named, observed.state);
+    let shown = observed.sizes.shown_for(&named, observed.state);
     let current = shown.as_ref().unwrap_or(observed.state);
     let (rows, purpose) = (named.rows(), Purpose::Apply(Consent::default()));
     let known = Known { current: Some(current), ..Known::default() };

@@ -8,7 +8,7 @@ use super::{
     survey::Tracked,
 };
 use crate::{
-    analysis::{Sizes, is_electable, leader_of},
+    analysis::{is_electable, leader_of},
     cluster::BrokerId,
     execute::{ActionKind, ClusterAction, action::MAX_ACTIONS, observed::Observed},
     state::{PartitionState, missing},
@@ -23,12 +23,7 @@ pub(super) struct Elections {
 }
 
 /// Returns the elections that are due, up to the limit of each broker, because clients stall at each change of leader.
-pub(super) fn elections(
-    moves: &mut [Tracked<'_, '_>],
-    observed: &Observed<'_>,
-    sizes: &Sizes,
-    pace: Pace,
-) -> Elections {
+pub(super) fn elections(moves: &mut [Tracked<'_, '_>], observed: &Observed<'_>, pace: Pace) -> Elections {
     let (mut elections, mut counts) = (Elections::default(), BTreeMap::new());
     for Tracked { name, entry, current, .. } in moves.iter_mut().filter(|it| it.entry.mark == Mark::Moved) {
         let now = current.map(|(_, now)| now);
@@ -48,7 +43,7 @@ pub(super) fn elections(
         let is_kept = entry.to.first().is_some_and(|id| entry.from.contains(id));
         if is_kept
             && let Some(risk) =
-                current.and_then(|(topic, _)| sizes.of(topic).risk_of_loss(topic, now, &entry.to))
+                current.and_then(|(topic, _)| observed.sizes.of(topic).risk_of_loss(topic, now, &entry.to))
         {
             entry.give_up(risk);
             continue;

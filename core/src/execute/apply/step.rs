@@ -35,8 +35,14 @@ use crate::{
 /// Returns `INVALID_REQUEST` if there is neither a plan nor a journal, or if the snapshot has no brokers or no ISR;
 /// `CONFLICTING_POD_RULES`.
 pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
+    apply_step_with_sizes(request, &Sizes::new(request.cluster.log_dirs.as_ref()))
+}
+
+/// Like [`apply_step`], with these sizes in place of the snapshot's.
+pub(crate) fn apply_step_with_sizes(request: &ApplyRequest, sizes: &Sizes) -> Result<ApplyStep, Error> {
     let cluster = request.cluster.without_probe_topic();
-    let observed = Observed::new(&cluster, &request.topic_overrides)?;
+    let mut observed = Observed::new(&cluster, &request.topic_overrides)?;
+    observed.sizes = sizes;
     if request.max_disk_percent.is_some()
         && request.journal.as_ref().is_none_or(|journal| journal.0.max_disk_percent.is_none())
         && request.cluster.disks.is_empty()
@@ -131,17 +137,16 @@ fn cancel_without_journal(request: &ApplyRequest, observed: &Observed<'_>) -> Ap
 fn advance(request: &ApplyRequest, observed: &Observed<'_>, mut run: Run) -> ApplyStep {
     run.adopt_options(request);
     count_failures(&mut run.topics, &request.failures);
-    let sizes = Sizes::new(request.cluster.log_dirs.as_ref());
     if let Some(unknown) = observed.lacks(&[Fact::Reassignments]) {
-        return await_reassignments(request, observed, run, &sizes, &unknown);
+        return await_reassignments(request, observed, run, &unknown);
     }
 
     // The moves borrow the topics, while the rest of the run changes too.
     let mut topics = core::mem::take(&mut run.topics);
     let mut moves = survey(&mut topics, observed);
     keep_skipped(&run, &mut moves, observed);
-    let mut work = Work::new(&mut run, observed, &sizes, &mut moves, request.now);
-    let progress = measure(&mut run, &moves, &sizes, &work, request.now);
+    let mut work = Work::new(&mut run, observed, &mut moves, request.now);
+    let progress = measure(&mut run, &moves, observed.sizes, &work, request.now);
 
     let throttled =
         if work.is_over { Throttled::default() } else { Throttled::of(&moves, run.throttle.is_some()) };
@@ -167,12 +172,11 @@ fn await_reassignments(
     request: &ApplyRequest,
     observed: &Observed<'_>,
     mut run: Run,
-    sizes: &Sizes,
     reason: &str,
 ) -> ApplyStep {
     // A survey advances the marks, so it gets a copy.
     let mut progress =
-        progress(&survey(&mut run.topics.clone(), observed), sizes, run.throttle, Pace::of(&run));
+        progress(&survey(&mut run.topics.clone(), observed), observed.sizes, run.throttle, Pace::of(&run));
     progress.bytes = run.bytes.map(Into::into);
     if run.focused_since.take().is_some() {
         progress.bytes_left = None;

@@ -19,7 +19,7 @@ use super::{
     throttles::{MAX_LIST_BYTES, SIDES, entries, unreadable},
 };
 use crate::{
-    analysis::{Feasibility, Ledger, Sizes, Transfer, blocked_writes, leader_of, min_isr, shortfall},
+    analysis::{Feasibility, Ledger, Transfer, blocked_writes, leader_of, min_isr, shortfall},
     cluster::BrokerId,
     error::named,
     execute::{ClusterAction, action::MAX_ACTIONS, observed::Observed},
@@ -33,7 +33,6 @@ pub(super) type Link = (BrokerId, Side);
 /// The limits of a run, and the state that they are checked against.
 pub(super) struct Window<'o, 'a> {
     pub(super) observed: &'o Observed<'a>,
-    pub(super) sizes: &'o Sizes,
     pub(super) ledger: Ledger,
     pub(super) pace: Pace,
     pub(super) max_disk_percent: Option<u32>,
@@ -86,7 +85,7 @@ impl Window<'_, '_> {
                 uncertain.extend(&now.adding);
             }
             if !now.adding.is_empty() && can_finish(self.observed, now) {
-                let cost = self.pace.cost(self.sizes.of(topic).partition(now));
+                let cost = self.pace.cost(self.observed.sizes.of(topic).partition(now));
                 links(now, &now.adding)
                     .for_each(|(link, count)| *used.entry(link).or_default() += count * cost);
             }
@@ -128,7 +127,7 @@ impl Window<'_, '_> {
         let mut candidates = Vec::new();
         for tracked in moves.iter_mut().filter(|tracked| tracked.position == Position::Pending) {
             let Some((topic, now)) = tracked.current else { continue };
-            let transfer = Transfer::new(self.sizes, topic, now, &tracked.entry.to);
+            let transfer = Transfer::new(self.observed.sizes, topic, now, &tracked.entry.to);
             let drops_stopped =
                 || missing(&now.replicas, &tracked.entry.to).iter().any(|id| !self.observed.is_live(*id));
             if self.repairs_only && (transfer.adds.is_empty() || !drops_stopped()) {
@@ -176,7 +175,7 @@ impl Window<'_, '_> {
         if let Some(shortfall) = shortfall(&|id| observed.is_live(id), topic, now, to, transfer.adds.len()) {
             return Some(shortfall);
         }
-        if let Some(risk) = self.sizes.of(topic).risk_of_loss(topic, now, to) {
+        if let Some(risk) = self.observed.sizes.of(topic).risk_of_loss(topic, now, to) {
             return Some(risk);
         }
         let blocked =

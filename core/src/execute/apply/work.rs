@@ -15,7 +15,7 @@ use super::{
     window::Window,
 };
 use crate::{
-    analysis::{DiskLimits, Feasibility, Finding, Ledger, Sizes, with_replicas},
+    analysis::{DiskLimits, Feasibility, Finding, Ledger, with_replicas},
     error::count_of,
     execute::{ClusterAction, StepStatus, observed::Observed},
     state::Fact,
@@ -53,14 +53,13 @@ impl Work {
     pub(super) fn new(
         run: &mut Run,
         observed: &Observed<'_>,
-        sizes: &Sizes,
         moves: &mut [Tracked<'_, '_>],
         now: u64,
     ) -> Self {
         let mut work = Self::default();
         if run.phase == Phase::Moving {
-            let others_progress = others_progress(run, moves, observed, sizes);
-            work = start_moves(run, observed, sizes, moves, now);
+            let others_progress = others_progress(run, moves, observed);
+            work = start_moves(run, observed, moves, now);
             work.has_progressed = work.copies.has_shrunk || work.is_queued && others_progress;
         } else {
             work.actions = cancellations(moves, observed);
@@ -69,7 +68,7 @@ impl Work {
         let has_arrived = moves.iter().any(|tracked| tracked.has_arrived);
         work.is_watching = work.copies.is_active && work.actions.is_empty() && !has_arrived;
         // A move that has finished gets its election even while the others are cancelled.
-        let elections = elections(moves, observed, sizes, Pace::of(run));
+        let elections = elections(moves, observed, Pace::of(run));
         work.is_over &= elections.actions.is_empty();
         work.has_progressed |= has_arrived || elections.has_new;
         work.actions.extend(elections.actions);
@@ -109,14 +108,8 @@ fn decline(run: &Run, observed: &Observed<'_>) -> Option<String> {
 /// Starts pending moves. While the cluster is less healthy than when the run began, it starts only those that repair it.
 // Inlined, it makes its caller larger than a method of the JVM may be.
 #[inline(never)]
-fn start_moves(
-    run: &Run,
-    observed: &Observed<'_>,
-    sizes: &Sizes,
-    moves: &mut [Tracked<'_, '_>],
-    time: u64,
-) -> Work {
-    let copies = watch(moves, observed, sizes, time);
+fn start_moves(run: &Run, observed: &Observed<'_>, moves: &mut [Tracked<'_, '_>], time: u64) -> Work {
+    let copies = watch(moves, observed, time);
     let has = |position| moves.iter().any(|tracked| tracked.position == position);
     // Whoever cancels a move by hand wants the run to stop.
     let may_start = has(Position::Pending) && !has(Position::Reverted);
@@ -149,8 +142,7 @@ fn start_moves(
     let limits = DiskLimits::new(snapshot.disks.clone());
     let window = Window {
         observed,
-        sizes,
-        ledger: Ledger::new(observed.state, sizes, &limits),
+        ledger: Ledger::new(observed.state, observed.sizes, &limits),
         pace: Pace::of(run),
         max_disk_percent: run.max_disk_percent,
         is_throttled: run.throttle.is_some(),

@@ -27,6 +27,9 @@ pub(super) fn hand_back(
     is_final: bool,
 ) -> Option<HandBack> {
     let trusts = Trusts::new(deployment);
+    if trusts.all_may_lead() && deployment.reordered.is_empty() {
+        return None;
+    }
     let (mut brokers, mut reordered, mut not_helped) = (BTreeSet::new(), 0_u32, Vec::new());
     for (topic, now) in observed.partitions() {
         let entry = deployment.reordered.get(&topic.name).and_then(|it| it.get(&now.partition));

@@ -81,6 +81,9 @@ impl<'a> Leadership<'a> {
     pub(super) fn new(deployment: &Deployment, observed: &Observed<'a>, electing: &[BrokerId]) -> Self {
         let trusts = Trusts::new(deployment);
         let mut found = Self::default();
+        if trusts.all_may_lead() && deployment.reordered.is_empty() && electing.is_empty() {
+            return found;
+        }
         let hides_moves = observed.hides_moves();
         for topic in &observed.state.topics {
             let entries = deployment.reordered.get(&topic.name);

@@ -48,6 +48,8 @@ pub(super) struct Trusts<'d> {
     history: Option<&'d History>,
     brokers: BTreeMap<BrokerId, Trust>,
     with_losses: BTreeSet<BrokerId>,
+    /// The brokers that have a replica which may not lead. There are few, and usually none.
+    limited: Vec<BrokerId>,
     is_cancelled: bool,
 }
 
@@ -77,7 +79,9 @@ impl<'d> Trusts<'d> {
             brokers.insert(member.id, trust);
         }
         let with_losses = history.map(History::brokers_with_losses).unwrap_or_default();
-        Self { history, brokers, with_losses, is_cancelled }
+        let distrusted = brokers.iter().filter(|(_, trust)| !trust.may_lead()).map(|(id, _)| id);
+        let limited = distrusted.chain(&with_losses).copied().collect();
+        Self { history, brokers, with_losses, limited, is_cancelled }
     }
 
     pub(super) fn of_broker(&self, broker: BrokerId) -> Trust {
@@ -92,7 +96,11 @@ impl<'d> Trusts<'d> {
 
     /// Returns whether some replica of a broker may not lead.
     pub(super) fn is_limited(&self, broker: BrokerId) -> bool {
-        !self.of_broker(broker).may_lead() || self.with_losses.contains(&broker)
+        self.limited.contains(&broker)
+    }
+
+    pub(super) const fn all_may_lead(&self) -> bool {
+        self.limited.is_empty()
     }
 
     /// Returns whether a restored order is followed by an election. Cancelling does not elect a build that is in doubt.
