@@ -174,3 +174,9 @@ def test_tiering_and_the_purges_of_streams_explain_a_small_replica(name, configs
     facts["topics"][0]["configs"] |= configs
     before, _, after = json.dumps(facts).rpartition("9000000001")
     assert ("REPLICA_LACKS_DATA" in codes(load(f"{before}1{after}").audit())) == is_reported
+
+
+def test_with_known_sources_only_the_old_and_the_new_leader_are_awaited():
+    request = {"plan": reorder([2, 1, 3]), "first": True, "inspections": []}
+    assert apply_step(cluster({}), 0, **request).inspecting.configs == (1, 2, 3, 4)
+    assert apply_step(cluster({}), 0, **request, topic_overrides={"t": []}).inspecting.configs == (1, 2)

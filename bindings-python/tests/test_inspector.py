@@ -16,21 +16,6 @@ def inspector():
         yield inspector
 
 
-def test_a_silent_broker_costs_one_short_timeout(inspector, monkeypatch):
-    waits = []
-
-    async def ask(broker, request, seconds):
-        if broker == 1:
-            return Data(results=[Data(error_code=0, configs=[])])
-        waits.append(seconds if broker in inspector._connections.addresses else 0)
-
-    monkeypatch.setattr(inspector._connections, "ask", ask)
-    for _ in range(2):
-        answers = inspector.read(InspectionWork(configs=(1, 2), topics=(), restarting=()), dict.fromkeys((1, 2)))
-        assert [it["broker"] for it in answers["brokers"]] == [1]
-    assert waits == [5, 0]
-
-
 @pytest.mark.parametrize(("error_code", "expected"), [(0, {"retention.ms": "5"}), (3, None)])
 def test_a_broker_that_denies_its_configs_shows_its_defaults_in_a_topic(inspector, monkeypatch, error_code, expected):
     sources = {"retention.ms": 4, "retention.bytes": 1}

@@ -19,7 +19,7 @@ use crate::{
     cluster::BrokerId,
     execute::observed::{Observed, partition},
     sorting::CollectByInsertion as _,
-    state::{Row, TopicState},
+    state::{RETENTION_MILLIS, Row, TopicState, ids_where},
 };
 
 /// The state of the comparison.
@@ -71,7 +71,7 @@ pub(in crate::execute) fn compare_successors(
         return Compared::Found(Vec::new());
     }
     let Some(first) = rounds.first() else {
-        let configs = observed.brokers.iter().map(|it| it.id).filter(|id| observed.is_live(*id)).collect();
+        let configs = brokers_to_read(&handovers, observed);
         return Compared::Needs(InspectionWork {
             configs,
             inheriting_topics: inheriting_topics(observed),
@@ -86,6 +86,14 @@ pub(in crate::execute) fn compare_successors(
     let mut findings = compare_logs(&handovers, &limits, second, accepted);
     findings.extend(compare_retentions(&handovers, &limits));
     Compared::Found(findings)
+}
+
+/// Returns the brokers whose defaults matter. A silent broker delays the run, so no other is asked.
+fn brokers_to_read(handovers: &[Handover<'_>], observed: &Observed<'_>) -> Vec<BrokerId> {
+    // Without the source of a retention, only the defaults of all brokers show whether it is inherited.
+    let needs_all = handovers.iter().any(|it| observed.inherits(it.topic, RETENTION_MILLIS).is_none());
+    let is_involved = |id| handovers.iter().any(|it| it.leader == id || it.successors.contains(&id));
+    ids_where(observed.brokers, |it| observed.is_live(it.id) && (needs_all || is_involved(it.id)))
 }
 
 fn by_topic<'a>(handovers: &'a [Handover<'a>]) -> impl Iterator<Item = &'a [Handover<'a>]> {

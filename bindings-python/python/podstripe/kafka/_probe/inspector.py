@@ -14,7 +14,7 @@ from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 from kafka.protocol.consumer import ListOffsetsRequest
 
 from .._internals import Address, Loop
-from .connection import TIMEOUT_SECONDS, Connection, Connections, Failure, during
+from .connection import Connection, Connections, Failure, during
 
 if TYPE_CHECKING:
     from ... import InspectionWork
@@ -23,7 +23,7 @@ EARLIEST = -2
 ANY_REPLICA = -2
 """The replica id with which a follower also answers ListOffsets."""
 ROUND_SECONDS = 30
-"""The limit for one request about logs. A search by timestamp may read from the disk for thousands of partitions."""
+"""The limit for one request. A search by timestamp may read from the disk for thousands of partitions."""
 ALIVE_SECONDS = 0.25
 RETURN_SECONDS = 0.05
 """How often a restarting broker is asked while it answers, and while it does not. It soon copies what it lacks."""
@@ -40,7 +40,6 @@ class Inspector:
         self._connections = Connections(self._loop)
         self._inspections: deque[dict[str, Any]] = deque()
         self._is_reading = False
-        self._silent: set[int] = set()
         self._restarting: frozenset[int] = frozenset()
         self._awaited: dict[int, Connection | None] = {}
         """The brokers whose return is being watched, with the connection for that."""
@@ -58,12 +57,10 @@ class Inspector:
             self._loop.start(self._read, work)
 
     def read(self, work: InspectionWork, addresses: Mapping[int, Address]) -> dict[str, Any]:
-        """Runs one round, and returns its answers. A broker that was silent in an earlier one is not asked again."""
-        self._connections.addresses = {id: address for id, address in addresses.items() if id not in self._silent}
+        """Runs one round, and returns its answers."""
+        self._connections.addresses = dict(addresses)
         self._loop.run(self._read, work)
-        answers = self.inspections()[-1]
-        self._silent |= set(work.configs) - {it["broker"] for it in answers["brokers"]}
-        return answers
+        return self.inspections()[-1]
 
     def inspections(self) -> list[dict[str, Any]]:
         """Returns the answers since the last call. Raises the error of a crashed round."""
@@ -131,11 +128,9 @@ class Inspector:
     async def _ask(self, broker: int, request: Callable[[int], Any]) -> Any:
         """Returns a broker's response, or `None`. A connection from before its restart fails once."""
         is_reused = self._connections.has(broker)
-        first = request(broker)
-        seconds = TIMEOUT_SECONDS if isinstance(first, DescribeConfigsRequest) else ROUND_SECONDS
-        response = await self._connections.ask(broker, first, seconds)
+        response = await self._connections.ask(broker, request(broker), ROUND_SECONDS)
         if response is None and is_reused:
-            return await self._connections.ask(broker, request(broker), seconds)
+            return await self._connections.ask(broker, request(broker), ROUND_SECONDS)
         return response
 
     async def _await_return(self, broker: int) -> None:
