@@ -229,6 +229,14 @@ def test_an_empty_replica_behind_a_lagging_one_would_be_elected():
     assert codes(load(with_empty_replica([3, 2, 1], isr=[1, 2])).drain([1]))["REPLICA_LACKS_DATA"] == "warning"
 
 
+def test_apply_moves_and_elects_an_empty_replica_whose_loss_is_accepted():
+    before = with_empty_replica([1, 2, 3])
+    step = apply_step(before, 0, plan=reorder([2, 1, 3]), first=True, accept_changes=["records:t"])
+    for cluster, kind in [(before, "reassign"), (with_empty_replica([2, 1, 3]), "elect")]:
+        step = apply_step(cluster, 1, journal=step.journal)
+        assert [action.kind for action in step.actions] == [kind]
+
+
 def test_apply_neither_moves_nor_elects_a_replica_that_was_emptied_after_the_consent():
     healthy = snapshot(brokers_in("abca"), {"t": [(ROWS[0], GB)]})
     confirmed = apply_step(healthy, 0, plan=reorder([2, 1, 3]), first=True)

@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::{
-    journal::{Mark, Move},
+    journal::{Mark, Move, Run},
     pace::Pace,
     survey::Tracked,
 };
@@ -23,7 +23,8 @@ pub(super) struct Elections {
 }
 
 /// Returns the elections that are due, up to the limit of each broker, because clients stall at each change of leader.
-pub(super) fn elections(moves: &mut [Tracked<'_, '_>], observed: &Observed<'_>, pace: Pace) -> Elections {
+pub(super) fn elections(moves: &mut [Tracked<'_, '_>], observed: &Observed<'_>, run: &Run) -> Elections {
+    let pace = Pace::of(run);
     let (mut elections, mut counts) = (Elections::default(), BTreeMap::new());
     for Tracked { name, entry, current, .. } in moves.iter_mut().filter(|it| it.entry.mark == Mark::Moved) {
         let now = current.map(|(_, now)| now);
@@ -42,6 +43,7 @@ pub(super) fn elections(moves: &mut [Tracked<'_, '_>], observed: &Observed<'_>, 
         // A new replica has copied every record. The old ones may still hold deleted segments.
         let is_kept = entry.to.first().is_some_and(|id| entry.from.contains(id));
         if is_kept
+            && !run.accepts_loss_in(name)
             && let Some(risk) =
                 current.and_then(|(topic, _)| observed.sizes.of(topic).risk_of_loss(topic, now, &entry.to))
         {

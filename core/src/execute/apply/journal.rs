@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     cluster::BrokerId,
-    execute::{journal::journal, observed::Baseline},
+    execute::{inspection::history::accepts_loss_in, journal::journal, observed::Baseline},
     state::PlanGoal,
 };
 
@@ -180,6 +180,10 @@ impl Run {
         } else {
             2
         };
+    }
+
+    pub(super) fn accepts_loss_in(&self, topic: &str) -> bool {
+        self.accepted.iter().any(|change| accepts_loss_in(change, topic))
     }
 
     /// Returns whether the run only creates partitions. It then leaves nothing to restore, so another may replace it.

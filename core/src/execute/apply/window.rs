@@ -13,7 +13,7 @@ use core::cmp::Reverse;
 
 use super::{
     create::creations,
-    journal::{Mark, Move, Side},
+    journal::{Mark, Move, Run, Side},
     pace::Pace,
     survey::{Position, Tracked, can_finish},
     throttles::{MAX_LIST_BYTES, SIDES, entries, unreadable},
@@ -35,9 +35,7 @@ pub(super) struct Window<'o, 'a> {
     pub(super) observed: &'o Observed<'a>,
     pub(super) ledger: Ledger,
     pub(super) pace: Pace,
-    pub(super) max_disk_percent: Option<u32>,
-    pub(super) is_throttled: bool,
-    pub(super) may_block_writes: bool,
+    pub(super) run: &'o Run,
     /// Whether to start only the moves that replace a replica on a broker that is down.
     pub(super) repairs_only: bool,
 }
@@ -104,7 +102,7 @@ impl Window<'_, '_> {
                 .entry(&topic.name)
                 .or_insert_with(|| THROTTLED_REPLICAS.map(|name| topic.config(name).map_or(0, str::len)));
             let obstacle = self.obstacle(topic, now, &tracked.entry.to, &transfer, &uncertain);
-            let is_listed = self.is_throttled && !transfer.adds.is_empty();
+            let is_listed = self.run.throttle.is_some() && !transfer.adds.is_empty();
             if let Some(obstacle) =
                 obstacle.or_else(|| is_listed.then(|| reserve_entries(bytes, tracked.entry))?)
             {
@@ -139,7 +137,7 @@ impl Window<'_, '_> {
             candidates.push(Candidate { tracked, topic, now, transfer });
         }
         let is_tight = |id: BrokerId| {
-            let room = self.max_disk_percent.and_then(|percent| self.ledger.room(id, percent));
+            let room = self.run.max_disk_percent.and_then(|percent| self.ledger.room(id, percent));
             room.zip(left.get(&(id, Side::Follower))).is_some_and(|(room, incoming)| room < *incoming)
         };
         candidates.order_by_cached_key(|Candidate { tracked, topic, now, transfer }| {
@@ -175,21 +173,23 @@ impl Window<'_, '_> {
         if let Some(shortfall) = shortfall(&|id| observed.is_live(id), topic, now, to, transfer.adds.len()) {
             return Some(shortfall);
         }
-        if let Some(risk) = self.observed.sizes.of(topic).risk_of_loss(topic, now, to) {
+        if let Some(risk) = self.observed.sizes.of(topic).risk_of_loss(topic, now, to)
+            && !self.run.accepts_loss_in(&topic.name)
+        {
             return Some(risk);
         }
         let blocked =
             blocked_writes(now, to, min_isr(topic, None), observed.version, |id| observed.is_live(id));
-        if blocked.is_some() && !self.may_block_writes {
+        if blocked.is_some() && !self.run.may_block_writes {
             return blocked;
         }
-        if self.is_throttled && !transfer.adds.is_empty() {
+        if self.run.throttle.is_some() && !transfer.adds.is_empty() {
             let hidden = unreadable(observed, now.replicas.iter().chain(&transfer.adds));
             if !hidden.is_empty() {
                 return Some(format!("cannot read the throttles of {}", named(&hidden)));
             }
         }
-        let percent = self.max_disk_percent?;
+        let percent = self.run.max_disk_percent?;
         transfer.adds.iter().find_map(|id| match transfer.size.zip(self.ledger.room(*id, percent)) {
             None => Some(format!("its size or the free space of broker {id} is unknown")),
             Some((1.., _)) if uncertain.contains(id) => Some(format!(

@@ -68,7 +68,7 @@ impl Work {
         let has_arrived = moves.iter().any(|tracked| tracked.has_arrived);
         work.is_watching = work.copies.is_active && work.actions.is_empty() && !has_arrived;
         // A move that has finished gets its election even while the others are cancelled.
-        let elections = elections(moves, observed, Pace::of(run));
+        let elections = elections(moves, observed, run);
         work.is_over &= elections.actions.is_empty();
         work.has_progressed |= has_arrived || elections.has_new;
         work.actions.extend(elections.actions);
@@ -144,9 +144,7 @@ fn start_moves(run: &Run, observed: &Observed<'_>, moves: &mut [Tracked<'_, '_>]
         observed,
         ledger: Ledger::new(observed.state, observed.sizes, &limits),
         pace: Pace::of(run),
-        max_disk_percent: run.max_disk_percent,
-        is_throttled: run.throttle.is_some(),
-        may_block_writes: run.may_block_writes,
+        run,
         repairs_only: work.is_paused,
     };
     let started = window.fill(moves);

@@ -164,7 +164,7 @@ fn compare_logs(
         }
         let problem = format!(
             "it lacks records that have not expired, so they would be lost; rebuild that replica, or accept the loss with \
-             apply --accept-change {RECORDS}:{}",
+             --accept-change {RECORDS}:{}",
             topic.name
         );
         let is_accepted = accepted.iter().any(|change| accepts_loss_in(change, &topic.name));
