@@ -1,14 +1,15 @@
 //! Every change of a run's [`Phase`]. `survey` tracks the single moves.
 //!
 //! # The operator's intent
-//! | Phase | The same plan, or none | Another plan | `cancel` |
+//! | Phase | The same plan | Another plan | `cancel` |
 //! |---|---|---|---|
 //! | no journal | starts | starts | `Cancelling`, for the moves in progress that match the plan |
 //! | `Moving` | is checked again, and resumes | is rejected | `Cancelling` |
 //! | `Cancelling`, `GivingUp` | goes on cancelling | is rejected | `Cancelling` |
 //! | `Closed` | starts | starts | `Cancelling` if rates are left to restore, or else as without a journal |
 //!
-//! Another plan may replace a run that only creates partitions. A killed driver leaves the phase as it was.
+//! An open run also goes on without its plan. Another plan may replace a run that only creates partitions.
+//! A killed driver leaves the phase as it was.
 //!
 //! # Progress
 //! | Phase | Event | Next |

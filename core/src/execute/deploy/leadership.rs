@@ -175,6 +175,7 @@ struct Place<'p, 'a> {
 }
 
 impl<'a> Place<'_, 'a> {
+    /// Adds the order and the election that the partition needs, or else keeps its entry while it is not restored.
     fn compare(&self, stored: Option<&Reorder>, electing: &[BrokerId], found: &mut Leadership<'a>) {
         let Self { topic, now, observed, trusts } = *self;
         let trust_in = |id| trusts.of(&topic.name, now.partition, id);
@@ -197,6 +198,7 @@ impl<'a> Place<'_, 'a> {
             Leader::Broker(id) => rank(&[id]),
             _ => 0,
         };
+        // An election is urgent if it takes the partition from a less trusted leader, and owed if it returns it.
         let is_urgent = rank(&order) < leader;
         let is_owed = rank(&order) == 0
             && (order.first().is_some_and(|id| electing.contains(id))

@@ -49,6 +49,9 @@ pub(super) fn poll_commands(deployment: &mut Deployment, request: &DeployRequest
 
 impl Turn<'_, '_> {
     /// Waits until the commands have succeeded, and their brokers have restarted and are back in sync.
+    ///
+    /// A command that an earlier driver started has no known result, so it runs again: once its broker is back, unless the
+    /// verify command confirms the build, or else at the deadline.
     pub(super) fn restart(&mut self) -> Outcome {
         let (request, observed) = (self.request, self.observed);
         let is_undoing = self.deployment.state.is_undoing();

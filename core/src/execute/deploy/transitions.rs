@@ -35,11 +35,11 @@
 //! # Failures
 //! | State | Event | Next |
 //! |---|---|---|
-//! | `Deploying` | a bad verdict, or a broker that stays silent | `Failing`, which fails once no command runs |
+//! | `Deploying` | a bad verdict, or a broker that stays silent | `Failing`, which fails once no command runs, or at the deadline |
 //! | `Deploying`, `Failing` | a failure, with an undo command | `Undoing` |
 //! | `Deploying`, `Failing` | a failure, without one | `Failing` until leadership is handed back, then `Failed` |
 //! | `Undoing` | a failure | `UndoFailed` |
-//! | any | a hold or another wait reaches its deadline | the same: the driver stops, and nothing is undone |
+//! | any | a hold, or a wait for safety or evidence, reaches its deadline | the same: the driver stops, and nothing is undone |
 
 use alloc::{format, string::String};
 
@@ -197,7 +197,7 @@ impl Deployment {
         self.enter(State::Ended(ending), now);
     }
 
-    /// Queues the brokers that may have the new build for the undo command, the last pod first.
+    /// Queues the brokers that may have the new build for the undo command, the last pod first. The gate orders a pod.
     fn begin_undo(&mut self, cause: UndoCause, now: u64) {
         // An earlier undo has reversed the order already.
         if self.state.undo().is_none() {

@@ -29,6 +29,14 @@ enum Checks {
     Throughout,
 }
 
+#[derive(PartialEq, Eq)]
+enum NextCheck {
+    Now,
+    Later,
+    /// The watch is over.
+    NoneLeft,
+}
+
 impl Turn<'_, '_> {
     /// Pauses, and collects evidence on the last restart before the next one.
     pub(super) fn settle(&mut self) -> Outcome {
@@ -109,50 +117,61 @@ impl Turn<'_, '_> {
 
     /// Returns `None` once the time is up, the probe has its evidence, and a check that started after the end has passed.
     fn watch(&mut self, doing: &str, seconds: u64, checks: Checks) -> Option<Outcome> {
-        let (request, now) = (self.request, self.request.now);
-        let checks = if request.has_check { checks } else { Checks::Never };
+        let now = self.request.now;
         let end = self.deployment.since.saturating_add(seconds);
-        let check = self.deployment.checked.zip(request.command(None));
-        let is_checking = check.is_some_and(|(_, command)| command.exit_code.is_none());
-        let started = check.map(|(started, _)| started);
         let held = hold(self);
-        let (unfinished, missing) = (self.unfinished_test(), missing_evidence(self));
+        let unfinished = self.unfinished_test();
+        let missing = missing_evidence(self);
         let inconclusive = missing.map(|it| format!("the probe is inconclusive: {}", it.message));
-        let obstacle = held.clone().or_else(|| unfinished.clone()).or(inconclusive);
-        if let Some(reason) =
-            obstacle.as_ref().filter(|_| now.saturating_sub(end) >= self.request.evidence_deadline())
+        let obstacle = held.as_ref().or(unfinished.as_ref()).or(inconclusive.as_ref());
+        // The deadline counts from the end of the pause or the soak.
+        if let Some(reason) = obstacle
+            && now.saturating_sub(end) >= self.request.evidence_deadline()
         {
             return Some(wait(reason, now - end, self.request.evidence_deadline()));
         }
-        let is_over = now >= end && obstacle.is_none();
-        let message = match (unfinished, missing) {
-            (Some(unfinished), _) => unfinished,
-            _ if now < end => doing.into(),
-            (None, Some(missing)) => format!("collecting evidence on broker {}", missing.broker),
-            (None, None) => "running the check command".into(),
-        };
-        let has_final_check = started.is_some_and(|started| started >= end);
-        if is_over && (checks == Checks::Never || has_final_check && !is_checking) {
+        let check = self.next_check(checks, (now >= end && obstacle.is_none()).then_some(end));
+        if check == NextCheck::NoneLeft {
             return None;
         }
+        let mut step = match (held, unfinished, missing) {
+            (Some(reason), ..) => DeployStep::new(StepStatus::Waiting, reason),
+            (_, Some(test), _) => DeployStep::new(StepStatus::Running, test),
+            _ if now < end => DeployStep::new(StepStatus::Running, doing),
+            (.., Some(missing)) => DeployStep::new(
+                StepStatus::Running,
+                format!("collecting evidence on broker {}", missing.broker),
+            ),
+            _ => DeployStep::new(StepStatus::Running, "running the check command"),
+        };
         // The checks go on during a hold, because one that fails starts the undo.
-        let mut step = match held {
-            Some(reason) => DeployStep::new(StepStatus::Waiting, reason),
-            None => DeployStep::new(StepStatus::Running, message),
-        };
-        let is_due = match checks {
-            Checks::Never => false,
-            _ if is_over && !has_final_check => true,
-            Checks::AtTheEnd => false,
-            Checks::Throughout => started.is_none_or(|started| now.saturating_sub(started) >= CHECK_SECONDS),
-        };
-        if is_due && !is_checking {
+        if check == NextCheck::Now {
             self.deployment.checked = Some(now);
             step.actions.push(ClusterAction::new(ActionKind::Check));
         }
-        let is_counting = now < end || self.deployment.state.position() == Some(Position::Soak);
-        let has_countdown = is_counting && step.status == StepStatus::Running;
-        step.seconds_left = end.saturating_sub(now).try_into().ok().filter(|_| has_countdown);
+        if step.status == StepStatus::Running
+            && (now < end || self.deployment.state.position() == Some(Position::Soak))
+        {
+            step.seconds_left = end.saturating_sub(now).try_into().ok();
+        }
         Some(Outcome::Report(step))
+    }
+
+    /// Schedules the check command. `ended` is when the time was up, once nothing else is awaited.
+    fn next_check(&self, checks: Checks, ended: Option<u64>) -> NextCheck {
+        if !self.request.has_check || checks == Checks::Never {
+            return if ended.is_some() { NextCheck::NoneLeft } else { NextCheck::Later };
+        }
+        let started = match self.deployment.checked.zip(self.request.command(None)) {
+            Some((_, command)) if command.exit_code.is_none() => return NextCheck::Later,
+            latest => latest.map(|(started, _)| started),
+        };
+        let is_stale = started.is_none_or(|at| self.request.now.saturating_sub(at) >= CHECK_SECONDS);
+        match ended {
+            Some(end) if started.is_some_and(|at| at >= end) => NextCheck::NoneLeft,
+            Some(_) => NextCheck::Now,
+            None if checks == Checks::Throughout && is_stale => NextCheck::Now,
+            None => NextCheck::Later,
+        }
     }
 }

@@ -131,6 +131,7 @@ class _Driver:
         """Returns the first step, once it is known whether the probe can run."""
         if self.journal.text is not None:
             # The brokers with the new build must be known before the first read, so that it can avoid them.
+            # Only a cancellation lists those of an ended deployment. Neither step is stored or performed.
             peek = partial(
                 deploy_step, unreadable("not read yet"), 0, "", journal=self.journal.text, inspects_brokers=True
             )
