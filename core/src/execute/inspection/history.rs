@@ -196,6 +196,7 @@ impl History {
     fn take_round(&mut self, inspection: &Inspection, observed: &Observed<'_>, is_new_build: bool) {
         let at = inspection.at_millis / 1000;
         let described = || inspection.brokers.iter().filter(|it| it.configs.is_some() || it.is_denied);
+        let is_first = self.former.brokers().next().is_none();
         for broker in described() {
             let was_endangering = self.is_endangering(broker.broker);
             self.take_configs(broker, inspection.at_millis, observed);
@@ -209,6 +210,10 @@ impl History {
         }
         let watched: Vec<BrokerId> = self.watched.keys().copied().collect();
         let retentions = self.retentions();
+        if is_first && retentions.is_uneven() {
+            // This round has searched under the defaults of whichever broker gave the snapshot.
+            return;
+        }
         let coverage =
             self.logs.take(inspection, observed, &retentions, &self.restarts, &watched, &self.distrusted);
         for id in described().map(|it| it.broker) {

@@ -269,6 +269,9 @@ impl Log {
             led > BASE_BYTES && is_far_below(bytes, led)
         } else if is_cut {
             is_far_below(bytes, led)
+        } else if start > leader_start && kept.is_some() {
+            // It has only deleted expired records before its leader did.
+            false
         } else {
             // Replicas roll and delete their segments at different times, so only a large gap tells.
             bytes.saturating_add(answers.retention.segment_bytes) < led / 2

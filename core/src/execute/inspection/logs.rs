@@ -79,7 +79,9 @@ fn retention_of(
     observed: &Observed<'_>,
 ) -> Option<Retention> {
     let has_loss = logs.is_some_and(|it| it.partitions.values().any(|log| !log.lost.is_empty()));
-    retentions.of(topic, observed).or((has_loss && topic.configs.is_some()).then_some(Retention::UNKNOWN))
+    retentions
+        .of(topic, None, observed)
+        .or((has_loss && topic.configs.is_some()).then_some(Retention::UNKNOWN))
 }
 
 impl Logs {
@@ -149,6 +151,7 @@ impl Logs {
                 if let Some(leader) = leader_of(now) {
                     let followers =
                         now.replicas.iter().copied().filter(|id| *id != leader && observed.is_live(*id));
+                    let retention = retentions.of(topic, Some(leader), observed).unwrap_or(retention);
                     let needs_witness =
                         !log.has_witness(retention, now_millis.saturating_add(RENEWAL_MILLIS));
                     partitions.push(PartitionToInspect {
@@ -210,6 +213,7 @@ impl Logs {
                 else {
                     continue;
                 };
+                let retention = retentions.of(topic, Some(leader), observed).unwrap_or(retention);
                 let replicas = rows.remove(&(name.as_str(), *id)).unwrap_or_default();
                 let answers =
                     Answers { replicas, leader, retention, is_purged: logs.is_purged, distrusted, at_millis };

@@ -262,7 +262,7 @@ impl History {
         let retentions = self.retentions();
         let mut by_reason: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for topic in observed.state.topics.iter().filter(|it| it.name != PROBE_TOPIC) {
-            let reason = match retentions.of(topic, observed) {
+            let reason = match retentions.of(topic, None, observed) {
                 _ if topic.config(SEGMENT_BYTES).is_none() || !Retentions::is_stated(topic) => {
                     "the retention is unknown"
                 }

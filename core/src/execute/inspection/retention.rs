@@ -1,9 +1,13 @@
 //! The records that a topic's configs require every replica to keep.
 //!
-//! A topic's limits come from the snapshot, and so from any broker. An inherited limit is replaced by the shortest
-//! default that is permitted, so that a build cannot excuse its own losses.
+//! A topic's limits come from the snapshot, and so from any broker. An inherited limit is replaced by the leader's
+//! former default, or by a shorter one that the user has accepted. So no other broker's default can excuse a loss.
 
-use alloc::{collections::BTreeSet, string::String, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    string::String,
+    vec::Vec,
+};
 
 use super::{
     configs::Configs,
@@ -12,6 +16,7 @@ use super::{
 use crate::{
     cluster::BrokerId,
     execute::observed::Observed,
+    sorting::CollectByInsertion as _,
     state::{CLEANUP_POLICY, PROBE_TOPIC, RETENTION_BYTES, RETENTION_MILLIS, SEGMENT_BYTES, TopicState},
 };
 
@@ -83,34 +88,46 @@ pub(super) struct Permitted<'a> {
 
 /// The brokers' defaults for one limit.
 struct Defaults {
+    /// The default that each broker must honour.
+    permitted: BTreeMap<BrokerId, u64>,
+    shortest: Option<u64>,
+    /// Every value that a broker has had.
     known: Vec<u64>,
-    shortest: u64,
     /// Whether a shorter default is accepted, and could not be read.
     is_open: bool,
 }
 
 impl Defaults {
     fn new(guard: &Guard, Permitted { former, current, accepted, is_denied, .. }: Permitted<'_>) -> Self {
-        let before: BTreeSet<u64> = former.brokers().filter_map(|id| guard.number(former, id)).collect();
-        let after: BTreeSet<u64> = current.brokers().filter_map(|id| guard.number(current, id)).collect();
+        let before = former.brokers().filter_map(|id| Some((id, guard.number(former, id)?)));
+        let mut permitted: BTreeMap<BrokerId, u64> = before.collect_by_insertion();
+        let after: Vec<u64> = current.brokers().filter_map(|id| guard.number(current, id)).collect();
+        let known: BTreeSet<u64> = permitted.values().chain(&after).copied().collect_by_insertion();
         let is_accepted = guard.is_among(accepted);
-        let permitted = before.iter().chain(after.iter().filter(|_| is_accepted));
-        Self {
-            shortest: permitted.copied().min().unwrap_or(u64::MAX),
-            known: if before.is_empty() { Vec::new() } else { before.union(&after).copied().collect() },
-            is_open: is_accepted && is_denied,
+        if is_accepted && let Some(&lowest) = after.iter().min() {
+            for value in permitted.values_mut() {
+                *value = lowest.min(*value);
+            }
         }
+        let shortest = permitted.values().copied().min();
+        Self { permitted, shortest, known: known.into_iter().collect(), is_open: is_accepted && is_denied }
     }
 
-    fn applied_to(&self, topic: &TopicState, config: &str, observed: &Observed<'_>) -> Option<u64> {
+    fn applied_to(
+        &self,
+        topic: &TopicState,
+        config: &str,
+        leader: Option<BrokerId>,
+        observed: &Observed<'_>,
+    ) -> Option<u64> {
         let value = limit(topic.any_config(config)?)?;
+        let default = leader.and_then(|id| self.permitted.get(&id).copied()).or(self.shortest);
         match observed.inherits(topic, config) {
             Some(false) => Some(value),
             _ if self.is_open => None,
-            Some(true) if !self.known.is_empty() => Some(self.shortest),
             // Without the source, a value that equals some broker's default is taken as inherited.
-            None if self.known.contains(&value) => Some(self.shortest),
-            _ => Some(value),
+            None if !self.known.contains(&value) => Some(value),
+            _ => default.or(Some(value)),
         }
     }
 }
@@ -144,13 +161,9 @@ impl Retentions {
         })
     }
 
-    /// Returns the limits under one broker's defaults. If those are unknown, the snapshot's values apply.
-    pub(super) fn on(&self, configs: &Configs, broker: BrokerId) -> Self {
-        let own = |all: &Defaults, guard: &Guard| match guard.number(configs, broker) {
-            Some(shortest) => Defaults { known: all.known.clone(), shortest, is_open: false },
-            None => Defaults { known: Vec::new(), ..*all },
-        };
-        Self { millis: own(&self.millis, &RETENTION_TIME), bytes: own(&self.bytes, &RETENTION_SIZE), ..*self }
+    /// Returns whether the brokers have different defaults.
+    pub(super) fn is_uneven(&self) -> bool {
+        self.millis.known.len() > 1 || self.bytes.known.len() > 1
     }
 
     /// Returns whether the snapshot has a topic's time limit, which only inspecting drivers read.
@@ -161,8 +174,16 @@ impl Retentions {
     /// Returns a topic's limits, or `None` if it is tiered, keeps its records only briefly, or has unknown limits.
     ///
     /// The same goes for one that both compacts and expires. Compaction can remove the witness that keeps a segment alive.
-    pub(super) fn of(&self, topic: &TopicState, observed: &Observed<'_>) -> Option<Retention> {
-        let policy = topic.config(CLEANUP_POLICY)?;
+    /// Without a known `leader`, the shortest defaults apply.
+    pub(super) fn of(
+        &self,
+        topic: &TopicState,
+        leader: Option<BrokerId>,
+        observed: &Observed<'_>,
+    ) -> Option<Retention> {
+        // A snapshot omits an empty policy, which keeps all records.
+        let has_own_policy = observed.inherits(topic, CLEANUP_POLICY) == Some(false);
+        let policy = topic.config(CLEANUP_POLICY).or(has_own_policy.then_some(""))?;
         let mut retention = Retention {
             millis: u64::MAX,
             bytes: u64::MAX,
@@ -170,8 +191,8 @@ impl Retentions {
             is_compacted: topic.is_compacted() || self.has_other_policy,
         };
         if self.has_other_policy || policy.split(',').any(|it| it.trim() == "delete") {
-            retention.millis = self.millis.applied_to(topic, RETENTION_MILLIS, observed)?;
-            retention.bytes = self.bytes.applied_to(topic, RETENTION_BYTES, observed)?;
+            retention.millis = self.millis.applied_to(topic, RETENTION_MILLIS, leader, observed)?;
+            retention.bytes = self.bytes.applied_to(topic, RETENTION_BYTES, leader, observed)?;
         }
         let is_opaque = topic.drops_local_segments() || retention.is_compacted && retention.millis < u64::MAX;
         (!is_opaque && topic.name != PROBE_TOPIC && retention.millis > LIFETIME_MILLIS).then_some(retention)

@@ -18,7 +18,6 @@ use crate::{
     analysis::{AffectedReplicas, Finding, FindingCode, Severity, leader_of, relied_on},
     cluster::BrokerId,
     execute::observed::{Observed, partition},
-    sorting::CollectByInsertion as _,
     state::{RETENTION_MILLIS, Row, TopicState, ids_where},
 };
 
@@ -211,7 +210,8 @@ fn gap_of(
 /// Answers what each broker keeps of a topic.
 struct Limits<'o, 'a> {
     observed: &'o Observed<'a>,
-    by_broker: BTreeMap<BrokerId, Retentions>,
+    configs: Configs,
+    by_default: Retentions,
     /// For a broker whose defaults are unknown, the snapshot's values apply.
     as_stated: Retentions,
 }
@@ -224,17 +224,21 @@ impl<'o, 'a> Limits<'o, 'a> {
                 configs.insert(answer.broker, values);
             }
         }
-        let all = Retentions::of_brokers(&configs);
-        let by_broker = configs.brokers().map(|id| (id, all.on(&configs, id))).collect_by_insertion();
-        Self { observed, by_broker, as_stated: Retentions::of_brokers(&Configs::default()) }
+        Self {
+            observed,
+            by_default: Retentions::of_brokers(&configs),
+            configs,
+            as_stated: Retentions::of_brokers(&Configs::default()),
+        }
     }
 
     fn knows(&self, broker: BrokerId) -> bool {
-        self.by_broker.contains_key(&broker)
+        self.configs.has(broker)
     }
 
     fn on(&self, broker: BrokerId, topic: &TopicState) -> Option<Retention> {
-        self.by_broker.get(&broker).unwrap_or(&self.as_stated).of(topic, self.observed)
+        let retentions = if self.knows(broker) { &self.by_default } else { &self.as_stated };
+        retentions.of(topic, Some(broker), self.observed)
     }
 
     /// Returns the requests for the partitions of one topic.

@@ -50,6 +50,8 @@ impl Log {
 pub(super) struct Brokers {
     /// What the new build changes. The value `-` removes a config.
     pub(super) new_configs: Pairs,
+    /// The broker whose default retention has always been shorter.
+    pub(super) drifted: Option<i32>,
     /// What every topic overrides.
     pub(super) topic_configs: Pairs,
     pub(super) is_denied: bool,
@@ -101,7 +103,10 @@ impl Brokers {
             answering.map(|(id, _)| (*id, InspectedBroker::new(*id, Vec::new()))).collect();
         for (id, answer) in answers.iter_mut().filter(|(id, _)| work.configs.contains(id)) {
             let changes = if upgraded.contains(id) { self.new_configs } else { &[] };
-            let pairs = OLD_CONFIGS.iter().chain(changes);
+            let pairs = OLD_CONFIGS
+                .iter()
+                .chain(changes)
+                .chain((self.drifted == Some(*id)).then_some(&("log.retention.hours", "1")));
             let mut configs: BTreeMap<_, _> =
                 pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect();
             configs.retain(|_, value| value != "-");

@@ -241,6 +241,28 @@ fn a_replica_that_lost_its_records_before_the_deployment_is_not_elected() {
 }
 
 #[test]
+fn the_shorter_default_of_a_follower_does_not_excuse_its_loss() {
+    // The snapshot may come from the broker with the shorter default.
+    for topic_configs in [&[][..], &[("retention.ms", "3600000")]] {
+        let mut deployer = changing(&[]);
+        deployer.kafka.now = 10_000;
+        (deployer.brokers.drifted, deployer.brokers.topic_configs) = (Some(5), topic_configs);
+        deployer.brokers.logs.insert((3, 5), Log::from(400));
+        assert_eq!(comparison(&deployer.finish()).held, ["records:t"]);
+        assert_eq!(deployer.brokers.logs.len(), 1, "another replica followed it");
+    }
+}
+
+#[test]
+fn a_follower_that_deletes_an_expired_burst_before_its_leader_has_lost_nothing() {
+    let mut deployer = changing(&[]);
+    deployer.brokers.expired = 900;
+    deployer.brokers.logs.insert((3, 5), Log::from(900));
+    let step = deployer.until(|step| step.comparison.as_ref().is_some_and(|it| !it.lost.is_empty()));
+    assert_eq!(step.status, StepStatus::Done, "{}", step.message);
+}
+
+#[test]
 fn accepting_a_cleanup_policy_hides_no_loss_unless_it_changes_and_then_warns() {
     let mut deployer = Deployer { distort: deleting, ..changing(&[]) };
     assert_eq!(comparison(&accepting(&mut deployer, "log.cleanup.policy")).held, ["records:t"]);
