@@ -432,3 +432,17 @@ def test_an_accepted_loss_reaches_the_run(cluster):
 def test_no_event_repeats_a_finding(cluster):
     event = cluster.once(pods={"stable": [1, 2], "canary": [4, 5, 6]})
     assert (event.status, [it.code for it in event.findings]) == ("incomplete", ["PODLESS_BROKER"])
+
+
+def test_no_records_move_to_a_leader_that_would_delete_them(cluster, monkeypatch):
+    warning = Finding(
+        code="RETENTION_SHORTER", severity="warning", message="shorter", topic=None, partition=None, brokers=()
+    )
+    monkeypatch.setattr(
+        "enforced_cluster.apply_step", lambda *a, **k: replace(apply_step(*a, **k), findings=(warning,))
+    )
+    cluster.create("new", MIXED, size=700)
+    event = cluster.once()
+    assert (event.status, codes(event), cluster.changes) == ("incomplete", {"RETENTION_SHORTER"}, [])
+    cluster.sizes["new"] = 0
+    assert cluster.once().status == "compliant"

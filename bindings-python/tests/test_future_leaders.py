@@ -180,3 +180,19 @@ def test_with_known_sources_only_the_old_and_the_new_leader_are_awaited():
     request = {"plan": reorder([2, 1, 3]), "first": True, "inspections": []}
     assert apply_step(cluster({}), 0, **request).inspecting.configs == (1, 2, 3, 4)
     assert apply_step(cluster({}), 0, **request, topic_overrides={"t": []}).inspecting.configs == (1, 2)
+
+
+@pytest.mark.parametrize(
+    ("options", "is_warned"),
+    [({}, True), ({"topic_overrides": {"t": ["cleanup.policy"]}}, False), ({"accept_changes": ["records:t"]}, False)],
+)
+def test_a_future_leader_with_another_default_cleanup_policy_is_a_warning(options, is_warned):
+    brokers = [{"broker": id, "configs": {"log.cleanup.policy": it}} for id, it in [(1, "delete"), (4, "compact")]]
+    rounds = [{"at_millis": NOW, "brokers": brokers}] * 2
+    step = apply_step(cluster({}), 0, plan=reorder([4, 2, 3]), first=True, inspections=rounds, **options)
+    assert ("RETENTION_SHORTER" in codes(step)) == is_warned
+
+
+def test_an_empty_cleanup_policy_keeps_all_records():
+    step = first_step(starts={2: 1}, configs={"cleanup.policy": ""}, topic_overrides={"t": ["cleanup.policy"]})
+    assert codes(step).items() >= LOST.items()

@@ -223,7 +223,7 @@ codes! {
         RestartBlocked = "RESTART_BLOCKED",
         /// Partitions have no spare replica even when all are in sync, so waiting does not make a restart safe.
         RestartNeedsDowntime = "RESTART_NEEDS_DOWNTIME",
-        /// A plan may elect a broker whose default retention is shorter than that of the current leader.
+        /// A plan may elect a broker whose default retention or cleanup policy keeps fewer records than the current leader's.
         RetentionShorter = "RETENTION_SHORTER",
         /// The given pods or rules differ from those that the cluster has published.
         RuleConflict = "RULE_CONFLICT",

@@ -8,6 +8,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use super::{
     configs::Configs,
     defaults::{inheriting_topics, known_configs},
+    guards::CLEANUP,
     history::{RECORDS, accepts_loss_in},
     log::replica_on,
     reading::{InspectedReplica, Inspection},
@@ -18,7 +19,7 @@ use crate::{
     analysis::{AffectedReplicas, Finding, FindingCode, Severity, leader_of, relied_on},
     cluster::BrokerId,
     execute::observed::{Observed, partition},
-    state::{RETENTION_MILLIS, Row, TopicState, ids_where},
+    state::{CLEANUP_POLICY, RETENTION_MILLIS, Row, TopicState, ids_where},
 };
 
 /// The state of the comparison.
@@ -83,7 +84,7 @@ pub(in crate::execute) fn compare_successors(
         return Compared::Needs(InspectionWork { topics: topics.collect(), ..InspectionWork::default() });
     };
     let mut findings = compare_logs(&handovers, &limits, second, accepted);
-    findings.extend(compare_retentions(&handovers, &limits));
+    findings.extend(compare_retentions(&handovers, &limits, accepted));
     Compared::Found(findings)
 }
 
@@ -100,14 +101,24 @@ fn by_topic<'a>(handovers: &'a [Handover<'a>]) -> impl Iterator<Item = &'a [Hand
 }
 
 /// Reports the successors that would keep less than their leaders, and those for which that is unknown.
-fn compare_retentions(handovers: &[Handover<'_>], limits: &Limits<'_, '_>) -> Vec<Finding> {
+fn compare_retentions(
+    handovers: &[Handover<'_>],
+    limits: &Limits<'_, '_>,
+    accepted: &[String],
+) -> Vec<Finding> {
+    let mut other_policy = AffectedReplicas::default();
     let mut shorter = AffectedReplicas::default();
     let mut unknown = AffectedReplicas::default();
     for handover in handovers {
+        if accepted.iter().any(|change| accepts_loss_in(change, &handover.topic.name)) {
+            continue;
+        }
         let kept = limits.on(handover.leader, handover.topic);
         for &id in &handover.successors {
             if !limits.knows(handover.leader) || !limits.knows(id) {
                 unknown.add(&handover.topic.name, handover.partition, id);
+            } else if limits.adds_cleanup(id, handover) {
+                other_policy.add(&handover.topic.name, handover.partition, id);
             } else if let Some(kept) = kept
                 && limits.on(id, handover.topic).is_none_or(|own| own.is_shorter_than(&kept))
             {
@@ -119,6 +130,8 @@ fn compare_retentions(handovers: &[Handover<'_>], limits: &Limits<'_, '_>) -> Ve
     let problem =
         "its broker's default retention is shorter than the leader's, so records would expire sooner";
     findings.extend(finding(shorter, FindingCode::RetentionShorter, Severity::Warning, problem));
+    let problem = "its broker's default cleanup policy would remove records that the leader keeps";
+    findings.extend(finding(other_policy, FindingCode::RetentionShorter, Severity::Warning, problem));
     let problem =
         "its retention was not checked: the configs of its broker or of the leader could not be read";
     findings.extend(finding(unknown, FindingCode::PartialView, Severity::Warning, problem));
@@ -239,6 +252,14 @@ impl<'o, 'a> Limits<'o, 'a> {
     fn on(&self, broker: BrokerId, topic: &TopicState) -> Option<Retention> {
         let retentions = if self.knows(broker) { &self.by_default } else { &self.as_stated };
         retentions.of(topic, Some(broker), self.observed)
+    }
+
+    /// Returns whether a topic would inherit a kind of cleanup on this broker that it does not have on its leader.
+    fn adds_cleanup(&self, broker: BrokerId, handover: &Handover<'_>) -> bool {
+        let policy = |id| self.configs.get(id, CLEANUP.name);
+        let (Some(own), Some(led)) = (policy(broker), policy(handover.leader)) else { return false };
+        self.observed.inherits(handover.topic, CLEANUP_POLICY) != Some(false)
+            && own.split(',').any(|kind| !led.contains(kind.trim()))
     }
 
     /// Returns the requests for the partitions of one topic.

@@ -144,6 +144,11 @@ class Enforcer:
             if step.progress.bytes is None:
                 declined = EnforceEvent("waiting", "the size of a planned partition is unknown", survey.violations)
                 return False
+            # `apply` leaves this warning to the person who confirms the plan.
+            if losses := tuple(it for it in step.findings if it.code == "RETENTION_SHORTER" and step.progress.bytes):
+                message = "the moves would lose records; correct the broker's default, or accept the change records"
+                declined = EnforceEvent("incomplete", message, survey.violations, losses)
+                return False
             # `apply` accepts the health that it found as normal, and a broker may have stopped since the survey.
             latest = self._survey()
             if latest.published != survey.published:
