@@ -4,8 +4,10 @@ The other `test_cli_*` files take their helpers from here.
 """
 
 import os
+import shlex
 import subprocess
 import sys
+import tomllib
 from collections.abc import Sequence
 from dataclasses import dataclass
 from importlib.metadata import version
@@ -165,4 +167,6 @@ def test_without_its_packages_the_command_says_what_to_install(missing: str) -> 
     blocked = f"import sys; sys.modules[{missing!r}] = None; from podstripe.__main__ import main; sys.exit(main())"
     ended = subprocess.run([sys.executable, "-c", blocked], capture_output=True, text=True, timeout=60)
     assert (ended.returncode, ended.stdout) == (2, "")
-    assert ended.stderr == (f"podstripe: the command needs the package {missing}: pip install typer rich\n")
+    project = tomllib.loads((Path(__file__).parents[1] / "pyproject.toml").read_text())["project"]
+    extra = shlex.join(project["optional-dependencies"]["cli"])
+    assert ended.stderr == f"podstripe: the command needs the package {missing}: pip install {extra}\n"

@@ -48,7 +48,7 @@ def check(python: Path, folder: Path) -> None:
     assert str(folder) in ran.stdout, "the installed package ran, not the tree's"
     # Without its two packages the command says how to get them.
     command = run(python.with_name("podstripe"), "place", cwd=folder)
-    assert command.returncode == 2 and command.stderr.count("\n") == 1 and "pip install typer rich" in command.stderr
+    assert command.returncode == 2 and command.stderr.count("\n") == 1 and "pip install 'typer>=" in command.stderr
 
 
 def test_the_wheel(tmp_path: Path) -> None:

@@ -21,7 +21,7 @@ def main() -> int:
         from .cli.app import application, run
     except ModuleNotFoundError as missing:
         print(
-            f"podstripe: the command needs the package {missing.name}: pip install typer rich",
+            f"podstripe: the command needs the package {missing.name}: pip install 'typer>=0.29,<0.35' 'rich>=14'",
             file=sys.stderr,
         )
         return 2
