@@ -128,7 +128,8 @@ pub(super) fn run(dice: &mut Dice, recorder: &mut Recorder) {
     let (steps, rate) = if is_watched { (250, 5) } else { (100, [10, 30][dice.below(2)]) };
     let blocks_at = dice.below(steps);
     for number in 0..steps {
-        if dice.below(1000) < rate {
+        let has_fault = dice.below(1000) < rate;
+        if has_fault {
             FAULTS[dice.below(FAULTS.len())](&mut deployer);
         } else if dice.below(1000) < rate {
             cure(&mut deployer);
