@@ -101,7 +101,7 @@ impl<'a> Observed<'a> {
 
     /// Returns whether the reassignments could not be listed. One in progress then looks like a longer replica list.
     pub(super) fn hides_moves(&self) -> bool {
-        self.snapshot.unknown.iter().any(|unknown| unknown.what == Fact::Reassignments)
+        self.snapshot.lacks(Fact::Reassignments)
     }
 
     /// Describes the first of these facts that could not be read, if any.

@@ -70,7 +70,7 @@ pub(crate) static NO_SIZES: Sizes = Sizes {
 pub(crate) struct SizesBuilder {
     sizes: Sizes,
     topics: Vec<(Box<str>, Vec<Log>)>,
-    /// The index of each topic by the hash of its name. Searching a B-tree for each replica is several times slower.
+    /// The index of each topic by the hash of its name. It is looked up for every replica.
     by_hash: HashTable<usize>,
     count: u32,
 }

@@ -13,7 +13,7 @@ use crate::{
     execute::{
         InspectionWork, StepStatus,
         inspection::{
-            history::accepts_loss_in,
+            history::covers_loss_in,
             successors::{Compared, compare_successors},
         },
         observed::Observed,
@@ -48,7 +48,7 @@ pub(super) fn compare(request: &ApplyRequest, observed: &Observed<'_>, run: &Run
 /// Warns of the accepted changes that match no topic, because they are probably mistyped.
 fn unknown_changes(accepted: &[String], observed: &Observed<'_>) -> Option<Finding> {
     let is_known =
-        |change: &str| observed.state.topics.iter().any(|topic| accepts_loss_in(change, &topic.name));
+        |change: &str| observed.state.topics.iter().any(|topic| covers_loss_in(change, &topic.name));
     let unknown: Vec<_> =
         accepted.iter().filter(|change| !is_known(change)).map(|change| brief(change)).collect();
     let message = format!(

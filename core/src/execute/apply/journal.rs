@@ -183,7 +183,7 @@ impl Run {
     }
 
     pub(super) fn accepts_loss_in(&self, topic: &str) -> bool {
-        self.accepted.iter().any(|change| accepts_loss_in(change, topic))
+        accepts_loss_in(&self.accepted, topic)
     }
 
     /// Returns whether the run only creates partitions. It then leaves nothing to restore, so another may replace it.

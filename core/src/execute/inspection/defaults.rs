@@ -2,7 +2,11 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{configs::Values, reading::InspectedBroker};
+use super::{
+    configs::Values,
+    guards::{CLEANUP, RETENTION_SIZE, RETENTION_TIME},
+    reading::InspectedBroker,
+};
 use crate::{
     execute::observed::Observed,
     state::{CLEANUP_POLICY, MIN_ISR, PROBE_TOPIC, RETENTION_BYTES, RETENTION_MILLIS},
@@ -10,9 +14,9 @@ use crate::{
 
 /// The topic configs whose source a driver knows, with the broker configs that they default to.
 const DEFAULTS: [(&str, &str); 4] = [
-    (RETENTION_MILLIS, "log.retention.ms"),
-    (RETENTION_BYTES, "log.retention.bytes"),
-    (CLEANUP_POLICY, "log.cleanup.policy"),
+    (RETENTION_MILLIS, RETENTION_TIME.name),
+    (RETENTION_BYTES, RETENTION_SIZE.name),
+    (CLEANUP_POLICY, CLEANUP.name),
     (MIN_ISR, MIN_ISR),
 ];
 

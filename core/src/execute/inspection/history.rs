@@ -326,7 +326,15 @@ impl History {
     }
 }
 
-/// Returns whether an accepted change covers lost records in a topic.
-pub(in crate::execute) fn accepts_loss_in(change: &str, topic: &str) -> bool {
+/// Returns whether any of the accepted changes covers lost records in a topic.
+pub(in crate::execute) fn accepts_loss_in<'a>(
+    accepted: impl IntoIterator<Item = &'a String>,
+    topic: &str,
+) -> bool {
+    accepted.into_iter().any(|change| covers_loss_in(change, topic))
+}
+
+/// Returns whether a change is `records`, or `records:TOPIC` with this topic.
+pub(in crate::execute) fn covers_loss_in(change: &str, topic: &str) -> bool {
     change == RECORDS || change.split_once(':') == Some((RECORDS, topic))
 }

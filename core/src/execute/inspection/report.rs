@@ -113,7 +113,7 @@ impl History {
     }
 
     fn accepts_loss(&self, topic: &str) -> bool {
-        self.accepted.iter().any(|change| accepts_loss_in(change, topic))
+        accepts_loss_in(&self.accepted, topic)
     }
 
     /// Returns the reasons to hold, for the brokers that match.

@@ -110,7 +110,7 @@ fn compare_retentions(
     let mut shorter = AffectedReplicas::default();
     let mut unknown = AffectedReplicas::default();
     for handover in handovers {
-        if accepted.iter().any(|change| accepts_loss_in(change, &handover.topic.name)) {
+        if accepts_loss_in(accepted, &handover.topic.name) {
             continue;
         }
         let kept = limits.on(handover.leader, handover.topic);
@@ -179,7 +179,7 @@ fn compare_logs(
              --accept-change {RECORDS}:{}",
             topic.name
         );
-        let is_accepted = accepted.iter().any(|change| accepts_loss_in(change, &topic.name));
+        let is_accepted = accepts_loss_in(accepted, &topic.name);
         let severity = if is_accepted { Severity::Warning } else { Severity::Error };
         let finding = finding(lost, FindingCode::ReplicaLacksData, severity, &problem);
         findings.extend(finding.map(|it| it.with_topic(&topic.name)));
