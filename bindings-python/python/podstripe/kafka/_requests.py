@@ -33,6 +33,9 @@ class ConsumerGroupDescribeResponse(ApiMessage, load_json=f"{__package__}.schema
     """The groups with their members."""
 
 
+EARLIEST = -2
+LATEST = -1
+
 READ_ONLY = (ConsumerGroupDescribeRequest, DescribeConfigsRequest, DescribeLogDirsRequest)
 
 CLASSES = re.compile(r"(\[Error \d+\] )?(\w+Error(: |$))*")
@@ -106,20 +109,30 @@ def partition_counts(admin: Admin, topic: str) -> list[int]:
     return [sum(len(it.partitions) for it in each.topics) for each in responses if not isinstance(each, Exception)]
 
 
+def offsets_request(
+    timestamps: Mapping[tuple[str, int], int], *, any_replica: bool = False, committed: bool = False
+) -> ListOffsetsRequest:
+    """Returns a request for each partition's offset at a timestamp, which may be `EARLIEST` or `LATEST`."""
+    topic = ListOffsetsRequest.ListOffsetsTopic
+    wanted: dict[str, list[Any]] = {}
+    for (name, id), timestamp in timestamps.items():
+        wanted.setdefault(name, []).append(topic.ListOffsetsPartition(partition_index=id, timestamp=timestamp))
+    return ListOffsetsRequest(
+        # A follower only answers the replica id that Kafka reserves for debugging.
+        replica_id=-2 if any_replica else -1,
+        isolation_level=int(committed),
+        topics=[topic(name=name, partitions=partitions) for name, partitions in wanted.items()],
+        # Later versions only add special timestamps, and a time limit for remote storage.
+        max_version=6,
+    )
+
+
 def end_offsets(admin: Admin, topic: str) -> dict[int, int]:
     """Returns the end offset of each partition whose leader responds."""
-    wanted = ListOffsetsRequest.ListOffsetsTopic
-    led: dict[int, list[Any]] = {}
+    led: dict[int, dict[tuple[str, int], int]] = {}
     for row in admin.describe_topics([topic])[0]["partitions"]:
-        latest = wanted.ListOffsetsPartition(partition_index=row["partition_index"], timestamp=-1)
-        led.setdefault(row["leader_id"], []).append(latest)
-    requests = {
-        leader: ListOffsetsRequest(
-            replica_id=-1, isolation_level=0, topics=[wanted(name=topic, partitions=partitions)], max_version=6
-        )
-        for leader, partitions in led.items()
-        if leader >= 0
-    }
+        led.setdefault(row["leader_id"], {})[topic, row["partition_index"]] = LATEST
+    requests = {leader: offsets_request(timestamps) for leader, timestamps in led.items() if leader >= 0}
     responses = send_to_each(admin, requests, (KafkaError, OSError)).values()
     rows = (row for each in responses if not isinstance(each, Exception) for row in each.topics[0].partitions)
     return {row.partition_index: row.offset for row in rows if not row.error_code}

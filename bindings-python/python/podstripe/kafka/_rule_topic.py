@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from kafka import errors
 from kafka.protocol.admin import DescribeLogDirsRequest
-from kafka.protocol.consumer import FetchRequest, ListOffsetsRequest
+from kafka.protocol.consumer import FetchRequest
 from kafka.protocol.producer import ProduceRequest
 from kafka.record.default_records import DefaultRecordBatchBuilder
 from kafka.record.memory_records import MemoryRecords
@@ -16,7 +16,7 @@ from kafka.record.memory_records import MemoryRecords
 from ._admin import Admin, TopicMetadata
 from ._internals import refresh_brokers, send
 from ._reader import within
-from ._requests import LAST_VERSION_BY_NAME, NO_PARTITION, ask_brokers, check, words_of
+from ._requests import EARLIEST, LAST_VERSION_BY_NAME, NO_PARTITION, ask_brokers, check, offsets_request, words_of
 from ._rule_log import DENIED, HIDDEN, TOPIC, RuleLog, Unreadable
 
 if TYPE_CHECKING:
@@ -29,7 +29,6 @@ REQUEST_SECONDS = 5
 STALE_SECONDS = 60
 """After this time without a read, the topic is read from its start, because compaction may have removed tombstones."""
 FETCH_BYTES = 1 << 20
-EARLIEST = -2
 LAST_FETCH_FROM_LEADER = 10
 """From version 11, a leader may name a follower in place of returning records. A follower could lag behind a lease."""
 
@@ -164,9 +163,7 @@ class RuleTopic:
         return result
 
     def _first_offset(self) -> int:
-        topic = ListOffsetsRequest.ListOffsetsTopic
-        wanted = topic(name=TOPIC, partitions=[topic.ListOffsetsPartition(partition_index=0, timestamp=EARLIEST)])
-        (result,) = self._send(ListOffsetsRequest(replica_id=-1, topics=[wanted]), self._leader).topics[0].partitions
+        (result,) = self._send(offsets_request({(TOPIC, 0): EARLIEST}), self._leader).topics[0].partitions
         check(result.error_code)
         return int(result.offset)
 

@@ -11,17 +11,14 @@ from typing import TYPE_CHECKING, Any
 from kafka.admin import ConfigResourceType, ConfigSourceType
 from kafka.errors import ClusterAuthorizationFailedError
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
-from kafka.protocol.consumer import ListOffsetsRequest
 
 from .._internals import Address, Loop
+from .._requests import EARLIEST, offsets_request
 from .connection import Connection, Connections, Failure, during
 
 if TYPE_CHECKING:
     from ... import InspectionWork
 
-EARLIEST = -2
-ANY_REPLICA = -2
-"""The replica id with which a follower also answers ListOffsets."""
 ROUND_SECONDS = 30
 """The limit for one request. A search by timestamp may read from the disk for thousands of partitions."""
 ALIVE_SECONDS = 0.25
@@ -104,7 +101,8 @@ class Inspector:
             return responses
 
         async def read_offsets(wanted: dict[int, dict[Place, int]]) -> None:
-            for id, response in (await ask_each(wanted, lambda id: _offsets_request(wanted[id]))).items():
+            responses = await ask_each(wanted, lambda id: offsets_request(wanted[id], any_replica=True))
+            for id, response in responses.items():
                 _add_offsets(response, wanted[id], rows[id])
 
         for id, response in (await ask_each(work.configs, _configs_request)).items():
@@ -190,18 +188,6 @@ def _defaults_in(results: list[Any]) -> dict[str, str] | None:
         return None
     configs = (it for result in results for it in result.configs if it.value and not it.is_sensitive)
     return {it.name: it.value for it in configs if it.config_source != ConfigSourceType.DYNAMIC_TOPIC_CONFIG}
-
-
-def _offsets_request(timestamps: Mapping[Place, int]) -> Any:
-    topic = ListOffsetsRequest.ListOffsetsTopic
-    wanted = [
-        topic(
-            name=name,
-            partitions=[topic.ListOffsetsPartition(partition_index=id, timestamp=timestamps[name, id]) for id in ids],
-        )
-        for name, ids in _by_topic(timestamps).items()
-    ]
-    return ListOffsetsRequest(replica_id=ANY_REPLICA, isolation_level=0, topics=wanted, max_version=6)
 
 
 def _add_offsets(response: Any, timestamps: Mapping[Place, int], rows: Rows) -> None:

@@ -8,16 +8,15 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from kafka.errors import TopicAuthorizationFailedError
-from kafka.protocol.consumer import ListOffsetsRequest
 
 from .._internals import Address, Loop
+from .._requests import LATEST, offsets_request
 from .commits import Commits, Watched
 from .connection import Connections
 
 if TYPE_CHECKING:
     from ... import TrafficWork
 
-LATEST = -1
 MAX_READINGS = 200
 """The readings that are kept while no step takes them, as during a question to the user."""
 
@@ -99,14 +98,8 @@ class Watcher:
         self, broker: int, led: Watched, name: str, rows: dict[str, dict[int, dict[str, Any]]]
     ) -> bool:
         """Adds the offsets that a broker reports to their rows. Returns whether it answered."""
-        topic = ListOffsetsRequest.ListOffsetsTopic
-        wanted = [
-            topic(name=it, partitions=[topic.ListOffsetsPartition(partition_index=id, timestamp=LATEST) for id in ids])
-            for it, ids in led.items()
-        ]
-        # Later versions only add special timestamps, and a time limit for remote storage.
-        request = ListOffsetsRequest(replica_id=-1, isolation_level=int(name == "stable"), topics=wanted, max_version=6)
-        response = await self._ask(broker, request)
+        timestamps = {(topic, id): LATEST for topic, ids in led.items() for id in ids}
+        response = await self._ask(broker, offsets_request(timestamps, committed=name == "stable"))
         for answer in () if response is None else response.topics:
             for result in answer.partitions:
                 self._is_denied |= result.error_code == TopicAuthorizationFailedError.errno
