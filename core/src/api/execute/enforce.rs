@@ -127,7 +127,7 @@ impl ClusterModel<'_> {
         let whole = self.inspect(&options)?;
         let compliance = match self.unusable_rule() {
             Some(compliance) if !ignores_cluster_rule => compliance,
-            _ if excluded.is_empty() => Compliance::of(&whole, &whole),
+            _ if excluded.iter().all(|name| self.topic(name).is_none()) => Compliance::of(&whole, &whole),
             _ => {
                 let mut included = self.current()?.clone();
                 included.topics.retain(|topic| !excluded.contains(&topic.name));

@@ -101,6 +101,8 @@ pub(super) fn with_leadership(
 }
 
 /// Keeps the brokers that may have a failed build from leading, and ends the experiment.
+///
+/// A failure can take several steps to end a deployment, so repeated calls must be harmless.
 pub(super) fn distrust_failed_build(deployment: &mut Deployment) {
     let experiment = deployment.state.replace_experiment(None);
     // A driver that does not inspect brokers does not reorder replicas either.

@@ -94,13 +94,19 @@ impl DeployStep {
         Self { status, message: message.into(), ..Self::default() }
     }
 
-    /// Returns a request for consent, or a rejection if there is an error.
-    pub(super) fn checked(message: String, mut findings: Vec<Finding>) -> Self {
+    /// Sets the findings, with their counts and verdict.
+    pub(super) fn with_findings(self, mut findings: Vec<Finding>) -> Self {
         let counts = Counts::ordered(&mut findings);
-        let step = match counts.error {
-            0 => Self::new(StepStatus::Confirm, message),
-            _ => Self::new(StepStatus::Rejected, "the deployment was rejected, and no command was run"),
-        };
-        Self { verdict: counts.verdict(), counts, findings, ..step }
+        Self { verdict: counts.verdict(), counts, findings, ..self }
+    }
+
+    /// Returns a request for consent, or a rejection if there is an error.
+    pub(super) fn checked(message: String, findings: Vec<Finding>) -> Self {
+        let mut step = Self::new(StepStatus::Confirm, message).with_findings(findings);
+        if step.counts.error > 0 {
+            step.status = StepStatus::Rejected;
+            step.message = "the deployment was rejected, and no command was run".into();
+        }
+        step
     }
 }

@@ -7,7 +7,7 @@ use super::{
     signs::dropouts, transitions::Event,
 };
 use crate::{
-    analysis::{Counts, Finding},
+    analysis::Finding,
     cluster::BrokerId,
     execute::{ClusterAction, ProbeVerdict, ProbeWork, StepStatus, observed::Observed},
 };
@@ -28,16 +28,9 @@ pub(super) fn running(message: String, actions: Vec<ClusterAction>) -> Outcome {
     Outcome::Report(DeployStep { actions, ..DeployStep::new(StepStatus::Running, message) })
 }
 
-pub(super) fn await_promotion(message: String, mut findings: Vec<Finding>) -> Outcome {
-    let counts = Counts::ordered(&mut findings);
-    let step = DeployStep::new(StepStatus::Confirm, message);
-    Outcome::Report(DeployStep {
-        awaits_promotion: true,
-        verdict: counts.verdict(),
-        counts,
-        findings,
-        ..step
-    })
+pub(super) fn await_promotion(message: String, findings: Vec<Finding>) -> Outcome {
+    let step = DeployStep::new(StepStatus::Confirm, message).with_findings(findings);
+    Outcome::Report(DeployStep { awaits_promotion: true, ..step })
 }
 
 /// Waits for a safe state. Running out of time is not a failure of the build, so the deployment stays open.

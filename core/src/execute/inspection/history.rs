@@ -130,7 +130,7 @@ impl History {
     }
 
     /// Returns whether only the records that a broker deletes can show its retention.
-    pub(super) fn hides_retention(&self, broker: BrokerId) -> bool {
+    fn hides_retention(&self, broker: BrokerId) -> bool {
         ![RETENTION_TIME, RETENTION_SIZE, CLEANUP].iter().all(|guard| self.can_compare(guard, broker))
     }
 
@@ -138,6 +138,11 @@ impl History {
     pub(in crate::execute) fn awaits_retention(&self, broker: BrokerId, now: u64) -> bool {
         let Some(Restart::Due { since }) = self.restart_of(broker) else { return false };
         self.hides_retention(broker) && now < since.saturating_add(FIRST_RETENTION_SECONDS)
+    }
+
+    /// Returns whether a missing permission hides the retention of any broker.
+    pub(super) fn is_retention_denied(&self) -> bool {
+        self.denied.iter().any(|id| self.hides_retention(*id))
     }
 
     /// Returns the dangerous changes of a broker, including the accepted ones.
@@ -164,12 +169,12 @@ impl History {
     }
 
     pub(super) fn retentions(&self) -> Retentions {
-        let Self { former, current, accepted, denied, .. } = self;
+        let Self { former, current, accepted, .. } = self;
         Retentions::new(Permitted {
             former,
             current,
             accepted,
-            is_denied: denied.iter().any(|id| self.hides_retention(*id)),
+            is_denied: self.is_retention_denied(),
             has_other_policy: !self.distrusted.is_empty(),
         })
     }

@@ -287,8 +287,7 @@ impl History {
     fn gaps(&self, observed: Option<&Observed<'_>>) -> Vec<String> {
         let mut warnings = Vec::new();
         if !self.denied.is_empty() {
-            let knows_defaults = !self.denied.iter().any(|id| self.hides_retention(*id));
-            let except = if knows_defaults { ", except for their default retention" } else { "" };
+            let except = if self.is_retention_denied() { "" } else { ", except for their default retention" };
             warnings.push(format!("the brokers' configs are not compared{except}: this user needs DescribeConfigs on the cluster"));
         }
         let unknown: Vec<BrokerId> =

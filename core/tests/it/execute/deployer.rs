@@ -8,6 +8,7 @@ use podstripe::{
         ActionKind, CommandState, DeployJournal, DeployStep, OffsetReading, PartitionOffsets, ProbeFeature,
         ProbeOutcome, ProbeSample, StepStatus, TopicOffsets,
     },
+    state::{Fact, Unknown},
 };
 
 use super::{applications::Applications, brokers::Brokers, simulator::Kafka};
@@ -54,6 +55,11 @@ pub(super) struct Deployer {
 }
 
 impl Deployer {
+    /// Reports that a fact could not be read.
+    pub(super) fn withhold(&mut self, what: Fact) {
+        self.request.cluster.unknown.push(Unknown { what, why: "timed out".into() });
+    }
+
     pub(super) fn new() -> Self {
         let rows: [&[i32]; 6] = [&[1, 2, 3], &[2, 3, 1], &[3, 1, 2], &[4, 5, 6], &[5, 6, 4], &[6, 4, 5]];
         let mut kafka = Kafka::new(6).with("t", &rows, 10);

@@ -2,26 +2,22 @@
 
 use podstripe::{
     execute::{ActionKind, StepStatus},
-    state::{Fact, Snapshot, Unknown},
+    state::{Fact, Snapshot},
 };
 
 use super::deployer::Deployer;
 
-fn lacks(deployer: &mut Deployer, what: Fact) {
-    deployer.request.cluster.unknown.push(Unknown { what, why: "timed out".into() });
-}
-
 fn close_ports(deployer: &mut Deployer) {
     deployer.request.unreachable = deployer.upgraded.iter().copied().collect();
     if !deployer.upgraded.is_empty() {
-        lacks(deployer, Fact::Brokers);
+        deployer.withhold(Fact::Brokers);
     }
 }
 
 fn hide_cluster(deployer: &mut Deployer) {
     if !deployer.upgraded.is_empty() {
         deployer.request.cluster = Snapshot::default();
-        lacks(deployer, Fact::Brokers);
+        deployer.withhold(Fact::Brokers);
     }
 }
 
@@ -61,7 +57,7 @@ fn without_a_quorum_the_silent_brokers_are_undone_together() {
         if it.brokers(ActionKind::Undo).is_empty() {
             // The metadata is frozen, so it still shows the dead brokers as live.
             (it.request.unreachable, it.request.cluster.quorum) = (vec![4, 5], None);
-            lacks(it, Fact::Reassignments);
+            it.withhold(Fact::Reassignments);
         }
     };
     let step = deployer.until(|step| step.actions.iter().any(|action| action.kind == ActionKind::Undo));
@@ -101,7 +97,7 @@ fn a_short_loss_of_the_controller_does_not_hurry_an_undo() {
     deployer.distort = |it| {
         if it.kafka.now % 50 < 9 {
             it.request.cluster.quorum = None;
-            lacks(it, Fact::Reassignments);
+            it.withhold(Fact::Reassignments);
         }
     };
     assert_undone(&mut deployer, "", &[4, 5, 6]);

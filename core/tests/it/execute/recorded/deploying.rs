@@ -2,7 +2,7 @@
 
 use podstripe::{
     execute::{CommandState, ProbeOutcome, StepStatus},
-    state::{Fact, Snapshot, Unknown},
+    state::{Fact, Snapshot},
 };
 use serde_json::Value;
 
@@ -28,10 +28,6 @@ fn mode(journal: &str) -> String {
     stage.into_iter().chain(set).collect::<Vec<_>>().join(" ")
 }
 
-fn lacks(deployer: &mut Deployer, what: Fact) {
-    deployer.request.cluster.unknown.push(Unknown { what, why: "timed out".into() });
-}
-
 /// Each takes effect until it is cured.
 const FAULTS: &[fn(&mut Deployer)] = &[
     |it| it.exit_code = 1,
@@ -44,17 +40,17 @@ const FAULTS: &[fn(&mut Deployer)] = &[
     |it| it.distort = blocking,
     |it| it.distort = |it| it.brokers.silent.clone_from(&it.upgraded),
     |it| it.distort = |it| it.request.unreachable = it.upgraded.iter().copied().collect(),
-    |it| it.distort = |it| lacks(it, Fact::Reassignments),
+    |it| it.distort = |it| it.withhold(Fact::Reassignments),
     |it| {
         it.distort = |it| {
             it.request.cluster.quorum = None;
-            lacks(it, Fact::Reassignments);
+            it.withhold(Fact::Reassignments);
         };
     },
     |it| {
         it.distort = |it| {
             it.request.cluster = Snapshot::default();
-            lacks(it, Fact::Brokers);
+            it.withhold(Fact::Brokers);
         };
     },
     |it| it.serves = |_, is_new, _| (if is_new { ProbeOutcome::Error } else { ProbeOutcome::Ok }, 5),
