@@ -166,6 +166,11 @@ impl Log {
         self.witness.is_some_and(|it| retention.keeps(it.millis, at_millis))
     }
 
+    /// Returns whether the leader has reached the size limit, which can delete the witness at any time.
+    pub(super) fn is_full(&self, retention: Retention) -> bool {
+        retention.is_full(self.sizes.first().copied()) == Some(true)
+    }
+
     /// Returns whether the leader has data, but has found no witness in it.
     pub(super) fn lacks_witness(&self) -> bool {
         // A search and a size of the same round may have a write between them, so this takes two rounds.

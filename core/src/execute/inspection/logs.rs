@@ -152,8 +152,8 @@ impl Logs {
                     let followers =
                         now.replicas.iter().copied().filter(|id| *id != leader && observed.is_live(*id));
                     let retention = retentions.of(topic, Some(leader), observed).unwrap_or(retention);
-                    let needs_witness =
-                        !log.has_witness(retention, now_millis.saturating_add(RENEWAL_MILLIS));
+                    let needs_witness = log.is_full(retention)
+                        || !log.has_witness(retention, now_millis.saturating_add(RENEWAL_MILLIS));
                     partitions.push(PartitionToInspect {
                         partition: now.partition,
                         leader,

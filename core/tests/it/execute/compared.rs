@@ -444,6 +444,16 @@ fn any_other_log_is_reported_as_not_checked_while_the_search_finds_nothing() {
 }
 
 #[test]
+fn a_log_stays_checked_when_its_size_limit_deletes_the_witness() {
+    let mut deployer = changing(&[]);
+    deployer.brokers.topic_configs = &[("retention.bytes", "100000")];
+    deployer.reach_soak();
+    deployer.brokers.logs.insert((3, 4), Log::from(900));
+    let step = deployer.until(|step| step.comparison.as_ref().is_some_and(|it| !it.warnings.is_empty()));
+    assert_eq!(step.status, StepStatus::Done, "{:?}", step.comparison);
+}
+
+#[test]
 fn a_purge_is_recognised_although_the_old_build_finds_no_witness() {
     let mut deployer = changing(&[]);
     deployer.brokers.hides_records_of = Some(0);
