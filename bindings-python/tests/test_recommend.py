@@ -233,3 +233,28 @@ def test_a_withheld_plan_cannot_be_exported():
             export()
     partial = cluster.isolate(partial=True)
     assert partial.unreachable and partial.to_reassignment_json() == partial.plan.to_reassignment_json()
+
+
+@pytest.mark.parametrize("max_exposure_percent", [10, 50])
+def test_a_few_kilobytes_of_free_space_do_not_change_the_pod(max_exposure_percent):
+    topics = {"orders": [[1, 2], [2, 3], [3, 4], [4, 5]], "payments": [[2, 1], [3, 4]]}
+    rows = [(name, id, row) for name, rows in topics.items() for id, row in enumerate(rows)]
+    current = "\n".join(
+        f"Topic: {n}\tPartition: {id}\tLeader: {a}\tReplicas: {a},{b}\tIsr: {a},{b}" for n, id, (a, b) in rows
+    )
+    brokers = [{"id": id, "rack": "ba"[id % 2]} for id in range(1, 6)]
+    pods = set()
+    for fuller in range(32):
+        dirs = []
+        for broker in range(1, 6):
+            logs = [
+                {"partition": f"{name}-{id}", "size": 0, "offsetLag": 0, "isFuture": False}
+                for name, id, row in rows
+                if broker in row
+            ]
+            space = {"totalBytes": 10**11, "usableBytes": 10**11 // 2 - 8192 * (fuller >> (broker - 1) & 1)}
+            dirs.append({"broker": broker, "logDirs": [{"logDir": "/d", "error": None, "partitions": logs, **space}]})
+        cluster = load(brokers=brokers, current=current, log_dirs=json.dumps({"version": 1, "brokers": dirs}))
+        found = cluster.recommend(interval=2, max_exposure_percent=max_exposure_percent)
+        pods.add((found.nearest or found.choices[0]).pod_brokers)
+    assert len(pods) == 1

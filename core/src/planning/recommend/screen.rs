@@ -107,8 +107,9 @@ fn sizes_of(survey: &Survey, required: usize, optional: usize) -> Vec<usize> {
 fn shape(survey: &Survey, pod: &[usize]) -> Vec<(usize, Option<i128>)> {
     let space = |node: &Node| node.disk.map(|(used, capacity)| capacity - used + node.weight);
     let most = survey.nodes.iter().filter_map(space).max().unwrap_or(0).max(1);
-    let mut shape: Vec<_> =
-        survey.members(pod).map(|node| (node.rack, space(node).map(|it| it * SPACE_STEPS / most))).collect();
+    // Rounding down would give the largest disk a step of its own, however little the others differ from it.
+    let step = |space: i128| (space * SPACE_STEPS + most - 1) / most;
+    let mut shape: Vec<_> = survey.members(pod).map(|node| (node.rack, space(node).map(step))).collect();
     shape.sort_unstable();
     shape
 }

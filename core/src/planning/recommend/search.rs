@@ -210,8 +210,9 @@ impl Search<'_> {
         let survey = self.survey;
         let mut order = self.select(|it, demand| !it.overflows && survey.is_over_limit(demand.exposure));
         order.order_by_key(|at| {
-            self.get(*at)
-                .map(|(it, demand)| (it.excess(survey), demand.exposure.part, demand.is_needlessly_short))
+            self.get(*at).map(|(it, demand)| {
+                (it.excess(survey), demand.exposure.part, demand.is_needlessly_short, it.pod.len(), it.rank())
+            })
         });
         for at in order.into_iter().zip(0..OPTIONAL_ATTEMPTS).map(|(at, _)| at) {
             if matches!(self.trial(at)?.failure, Some((Obstacle::Exposure, _))) {
