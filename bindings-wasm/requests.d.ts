@@ -30,6 +30,7 @@ import type {
   Seed,
   Spread,
   Topic,
+  TopicWriteRates,
   Traffic,
   UnknownFact,
   WhatIfChoices,
@@ -145,6 +146,8 @@ export interface ApplyStepRequest {
    * topic that is not listed, a retention that equals some broker's default is taken as inherited.
    */
   topicOverrides?: Readonly<Record<string, readonly string[]>> | null;
+  /** The `writeRates` of an earlier snapshot. With them, the throttle is checked, and busy partitions take turns. */
+  writeRates?: readonly TopicWriteRates[] | null;
 }
 
 export interface AssignPartitionsRequest {
@@ -1305,6 +1308,12 @@ export interface SnapshotRequest {
         > | null;
       }[]
     | null;
+  /**
+   * Readings of one replica of each partition, from which its write rate is derived. Each is the time in
+   * milliseconds, the start offset, the end offset and the bytes on disk.
+   */
+  logReadings?:
+    readonly { topic: string; partition: number; readings: readonly (readonly [Wide, Wide, Wide, Wide])[] }[] | null;
 }
 
 export interface StepRequest {

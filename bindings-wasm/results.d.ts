@@ -103,7 +103,9 @@ export type NoteCode =
   | "CHANGE_REJECTED"
   | "DEFAULT_USED"
   | "REPLICA_LACKS_DATA"
-  | "DEMOTED_BROKER";
+  | "DEMOTED_BROKER"
+  | "WRITES_MEASURED"
+  | "THROTTLE_TOO_LOW";
 /** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic" | "balanced";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
@@ -264,6 +266,7 @@ export type FindingCode =
   | "SINGLE_REPLICA"
   | "SIZES_UNKNOWN"
   | "THROTTLE_LEFT_BEHIND"
+  | "THROTTLE_TOO_LOW"
   | "TIERED_FOLLOWERS"
   | "TOO_FEW_BROKERS"
   | "TOPIC_MARKED_FOR_DELETION"
@@ -279,6 +282,7 @@ export type FindingCode =
   | "UNKNOWN_POD"
   | "UNREPLICATED_TOPIC"
   | "VACUOUS_ISOLATION"
+  | "WRITE_RATE_UNKNOWN"
   | "WRONG_CLUSTER";
 /** A format that `parse` reads. */
 export type ReadableFormat =
@@ -443,7 +447,7 @@ export interface PartitionMetadata {
 }
 /** The state of a cluster as one document. A part that was not read is absent. */
 export interface Snapshot {
-  /** The format version: 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
+  /** The format version: 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
   podstripeSnapshot: 1;
   /** The cluster id. */
   clusterId?: string;
@@ -491,6 +495,8 @@ export interface Snapshot {
   disks?: DiskCapacity[];
   /** The replication throttles of the brokers whose configs were read. */
   throttles?: BrokerThrottle[];
+  /** The write rates of the topics that were measured. */
+  writeRates?: TopicWriteRates[];
   /** The facts that could not be read, with the reasons. */
   unknown: UnknownFact[];
   /** The kinds of input that the cluster was loaded from, and the notes about them. Only podstripe writes and reads it. */
@@ -650,6 +656,15 @@ export interface BrokerThrottle {
   followerRate: string | null;
   /** `replica.alter.log.dirs.io.max.bytes.per.second` in bytes per second, or `null` if not set. */
   logDirRate: string | null;
+}
+/** The write rates of one topic. */
+export interface TopicWriteRates {
+  /** The topic. */
+  topic: string;
+  /** The length of the period that the rates cover. */
+  seconds: number;
+  /** The rate of each partition, from partition 0 on, as one replica stores it. It is `null` where unknown. */
+  bytesPerSecond: (number | null)[];
 }
 /** A fact that could not be read from the cluster. */
 export interface UnknownFact {
@@ -1043,6 +1058,8 @@ export interface Document {
   configs?: Configs;
   /** Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all. */
   mayBeFiltered?: boolean;
+  /** The write rates of the topics that were measured. */
+  writeRates?: TopicWriteRates[];
 }
 /** A reassignment plan in the format of `kafka-reassign-partitions`. */
 export interface Plan {
@@ -1398,7 +1415,7 @@ export interface Batches {
     bytes: string | null;
     /** `bytes` as a number, or `null` beyond 2^53 - 1. */
     bytesNumber: SafeInteger;
-    /** The minimum copy time in seconds, or `null` without a throttle or sizes. */
+    /** The minimum copy time in seconds, or `null` without a throttle or sizes, or if it never finishes. */
     seconds: string | null;
     /** `seconds` as a number, or `null` beyond 2^53 - 1. */
     secondsNumber: SafeInteger;
@@ -1580,12 +1597,16 @@ export interface BusiestLeader {
   bytes: string | null;
   /** `bytes` as a number, or `null` beyond 2^53 - 1. */
   bytesNumber: SafeInteger;
-  /** Those bytes as a percentage of the mean. Without bytes, this counts partitions. */
+  /** Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions. */
   percentOfMean: string;
   /** `percentOfMean` as a number. */
   percentOfMeanNumber: Percentage;
   /** Number of its partitions whose size is unknown. In the bytes, each counts as an average partition. */
   sizesUnknown: number;
+  /** The bytes per second that are written to its partitions, if brokers are compared by write rates. */
+  writeRate?: string;
+  /** `writeRate` as a number, or `null` beyond 2^53 - 1. */
+  writeRateNumber?: SafeInteger;
 }
 /** The most harmful failure of one broker, or of one rack. Partitions that are already in such a state are not counted. */
 export interface WorstFailure {
@@ -1939,6 +1960,8 @@ export interface PodExposure {
   bytesPercentNumber: Percentage | null;
   /** Number of partitions that go offline if the whole pod fails. */
   offline: number;
+  /** The bytes per second written to the partitions in the pod, as a share of all writes. Needs write rates. */
+  writes?: Share;
 }
 /** The broker whose disk is fullest. */
 export interface FullestDisk {
@@ -2105,6 +2128,8 @@ export interface BlastRadius {
   notes: Note[];
   /** What the selected brokers affect through coordinators and the quorum, or `null` if none were selected. */
   indirect: IndirectReach | null;
+  /** The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write rates. */
+  writes?: Share;
 }
 /** The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise. */
 export interface Radius {
@@ -2191,6 +2216,8 @@ export interface NamedRadius {
   bytesTotal: string | null;
   /** `bytesTotal` as a number, or `null` beyond 2^53 - 1. */
   bytesTotalNumber: SafeInteger;
+  /** The bytes per second written to the hosted partitions, as a share of all writes. Needs write rates. */
+  writes?: Share;
 }
 /** The health of a topic's partitions, as parallel lists with one entry per partition. */
 export interface TopicConditions {
@@ -2602,6 +2629,10 @@ export interface CopyTime {
   seconds: string | null;
   /** `seconds` as a number, or `null` beyond 2^53 - 1. */
   secondsNumber: SafeInteger;
+  pacedSeconds?: string;
+  pacedSecondsNumber?: SafeInteger;
+  sufficientThrottle?: string;
+  sufficientThrottleNumber?: SafeInteger;
 }
 /** The blast radius of a broker set. All replicas are assumed to be in sync, because the future ISR is unknown. */
 export interface ReachCounts {

@@ -190,6 +190,7 @@ from ._results.document import (
     Proposal as Proposal,
     Quorum as Quorum,
     ReplicaSize as ReplicaSize,
+    TopicWriteRates as TopicWriteRates,
     UnknownFact as UnknownFact,
 )
 from ._results.election import Elected as Elected, Election as Election

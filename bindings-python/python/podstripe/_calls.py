@@ -1468,6 +1468,7 @@ def apply_step(
     retiring: IdsLike | None = None,
     demoted: IdsLike | None = None,
     topic_overrides: Mapping[str, Sequence[str]] | None = None,
+    write_rates: Iterable[Mapping[str, Any]] | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -1512,6 +1513,8 @@ def apply_step(
         demoted: Brokers that lead only if no other replica can, besides those that the inputs record.
         topic_overrides: The names of the configs that each topic of the snapshot sets itself, by the source that Kafka
             states. For a topic that is not listed, a retention that equals some broker's default is taken as inherited.
+        write_rates: The `write_rates` of an earlier snapshot. With them, the throttle is checked, and busy partitions
+            take turns.
     """
     result: ApplyStep = call("applyStep", locals())
     return result

@@ -213,6 +213,7 @@ HOMES = {
     "TopicState": "_results.common",
     "TopicStep": "_results.create_step",
     "TopicToInspect": "_results.common",
+    "TopicWriteRates": "_results.document",
     "TouchedTopic": "_results.blast_radius",
     "TrafficProblem": "_results.common",
     "TrafficVerdict": "_results.common",

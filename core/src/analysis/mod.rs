@@ -54,6 +54,7 @@ pub use blast_radius::group_coordinators::{GroupCoordinator, group_coordinators}
 pub use blast_radius::indirect::{CoordinatorReach, GroupReach, IndirectReach, QuorumReach};
 pub use blast_radius::report::{BlastRadius, FailingSet, SetKind};
 pub use blast_radius::topic_conditions::{TopicConditions, topic_conditions};
+pub(crate) use blast_radius::writes::hosted_writes;
 pub(crate) use brokers::by_label::{NamedBrokers, brokers_by_pod, brokers_by_rack, unknown_name};
 pub use brokers::load::{BrokerIndex, BrokerLoad};
 pub(crate) use brokers::pod_choice::{with_members, with_pod_of};
@@ -121,6 +122,7 @@ pub use preflight::{
     Scenario, TopicExposure,
 };
 pub use replication::copy_time::{BrokerTime, CopyMove, CopyRates, CopyTime, Direction, copy_time};
+pub(crate) use replication::copy_time::{CopyLoad, MEGABYTE, throttled_writes};
 pub use replication::follower::{
     FollowerCase, FollowerStart, KnownLog, LeaderLog, Segment, Start, StartRule, follower_start,
 };
@@ -129,7 +131,9 @@ pub(crate) use rollout::{Safeguards, canary_brokers, quorum_in_pod};
 pub use share::Share;
 pub(crate) use special_topics::{is_shared, protected_topic};
 pub(crate) use storage::affected::AffectedReplicas;
+pub(crate) use storage::growth::{LogReading, write_rate};
 pub(crate) use storage::hollow::{ShortReplica, ShortReplicas, hollow_in_plan, hollow_replicas, relied_on};
+pub(crate) use storage::sizes::DAY_SECONDS;
 pub use storage::{capacity::DiskLimits, current_use::FullestDirectory, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     current_use::{CurrentUse, failed_directories},

@@ -69,12 +69,12 @@ impl SetBytes<'_> {
 
     /// Returns the bytes that the most loaded broker leads, as a level, or `None` without sizes.
     fn led_level(&self, skew: &Skew) -> Option<i128> {
-        let (mean, mut own, mut all) = (self.sizes.mean()?, 0, 0);
+        let (mean, mut own, mut all) = (self.sizes.mean_leader_load()?, 0, 0);
         let weight = |topic: &TopicState, now: &PartitionState| {
             if !self.has(topic, now) {
                 return 0;
             }
-            i128::from(self.sizes.of(topic).partition(now).unwrap_or(mean)) + i128::from(BASE_BYTES)
+            i128::from(self.sizes.of(topic).leader_load(now).unwrap_or(mean)) + i128::from(BASE_BYTES)
         };
         let leads = |replicas: &[_]| i128::from(replicas.first() == Some(&skew.most.broker));
         for topic in &self.current.topics {

@@ -92,7 +92,7 @@ impl Planner<'_> {
         }
         self.changes.sort_by_cached_key(Change::interleaved);
         self.replace_demoted_leaders(demotes);
-        if sizes.mean().is_some() {
+        if sizes.mean_leader_load().is_some() {
             self.even_leaders(sizes, true);
         } else {
             self.count_leaders();

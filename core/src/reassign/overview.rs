@@ -39,6 +39,7 @@ impl Reassigned {
                     .unwrap_or_else(|| "no warnings".into()),
             );
         }
+        lines.extend(input.sizes.rates.as_deref().map(OverviewLine::write_rates));
         self.overview = Overview::new(parts.join("; "), lines, self.not_checked.clone(), problems);
     }
 

@@ -56,6 +56,7 @@ mod snapshot;
 mod topic;
 mod topic_filter;
 mod topic_id;
+mod write_rates;
 
 pub(crate) use brokers::{
     BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack, takes_replicas, unknown_broker,
@@ -94,3 +95,5 @@ pub use topic::{ClusterState, Leader, PartitionState, TopicState};
 pub use topic_filter::TopicFilter;
 pub(crate) use topic_filter::is_internal;
 pub use topic_id::TopicId;
+pub use write_rates::TopicWriteRates;
+pub(crate) use write_rates::{TopicRates, WriteRates};

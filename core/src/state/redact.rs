@@ -95,6 +95,7 @@ impl ClusterFacts<'_> {
             disks,
             throttles: _,
             settings,
+            write_rates,
         } = &mut self.snapshot;
         let mut state = self.topics.as_mut().map(Cow::to_mut);
         let (listed, sizes) =
@@ -102,7 +103,8 @@ impl ClusterFacts<'_> {
         let logged = sizes.clone().flat_map(Sizes::topics).map(|(topic, _)| topic);
         let read = groups.iter().flatten().flat_map(|group| &group.topics);
         let names = listed.clone().map(|topic| &topic.name).chain(read).map(String::as_str);
-        let topics = Names::new("topic-", names.chain(logged));
+        let measured = write_rates.iter().map(|rates| rates.topic.as_str());
+        let topics = Names::new("topic-", names.chain(logged).chain(measured));
         let ids = Names::new("group-", groups.iter().flatten().map(|group| group.id.as_str()));
         let partitions = listed.flat_map(|topic| &topic.partitions);
         let assigned =
@@ -126,6 +128,9 @@ impl ClusterFacts<'_> {
         kafka_version.take_if(|version| !is_anonymous(version));
         for disk in disks {
             disk.log_dir = dirs.of(&disk.log_dir);
+        }
+        for rates in write_rates {
+            rates.topic = topics.of(&rates.topic);
         }
         for unknown in unknown {
             unknown.why = "the reason is left out".into();

@@ -8,12 +8,13 @@ use alloc::{
     collections::{BTreeMap, BTreeSet},
     format,
     string::String,
+    sync::Arc,
     vec::Vec,
 };
 use hashbrown::HashTable;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, ReplicaSize};
+use super::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, ReplicaSize, WriteRates};
 use crate::{cluster::BrokerId, value::quoted};
 
 /// The weight of an empty partition, so that a few kilobytes in an idle cluster decide nothing.
@@ -52,6 +53,8 @@ pub(crate) struct Sizes {
     /// The number of logs and their bytes, without targets of moves between directories.
     replicas: u64,
     replica_bytes: u128,
+    /// How fast the logs grow. This is derived from the snapshot's rates and topics, and is not part of `LogDirs`.
+    pub(crate) rates: Option<Arc<WriteRates>>,
 }
 
 /// A table without brokers.
@@ -63,6 +66,7 @@ pub(crate) static NO_SIZES: Sizes = Sizes {
     dir_bytes: Vec::new(),
     replicas: 0,
     replica_bytes: 0,
+    rates: None,
 };
 
 /// Collects logs in any order.

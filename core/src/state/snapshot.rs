@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{BrokerThrottle, ClusterState, DiskCapacity, Group, LogDirs, Quorum, Settings};
+use super::{BrokerThrottle, ClusterState, DiskCapacity, Group, LogDirs, Quorum, Settings, TopicWriteRates};
 use crate::cluster::Broker;
 
 /// The state read from a cluster. A part that was not read is `None`.
@@ -32,6 +32,8 @@ pub struct Snapshot {
     pub throttles: Vec<BrokerThrottle>,
     /// The rules and settings that the cluster was loaded with.
     pub settings: Settings,
+    /// The write rates of the topics that were measured. Those of any other topic are unknown.
+    pub write_rates: Vec<TopicWriteRates>,
 }
 
 impl Snapshot {

@@ -116,6 +116,10 @@ codes! {
         ReplicaLacksData = "REPLICA_LACKS_DATA",
         /// An election is left out, because the preferred leader is demoted or retiring.
         DemotedBroker = "DEMOTED_BROKER",
+        /// The result uses write rates. The message says how many were measured.
+        WritesMeasured = "WRITES_MEASURED",
+        /// Batches never finish, because new writes use the whole throttle.
+        ThrottleTooLow = "THROTTLE_TOO_LOW",
     }
 }
 

@@ -32,7 +32,7 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     Batch: bytes seconds;
     BrokerDisk: bytesBefore bytesAfter capacity % percentBefore percentPeak percentAfter;
     BrokerTime: seconds;
-    BusiestLeader: bytes % percentOfMean;
+    BusiestLeader: bytes writeRate % percentOfMean;
     BytesReach: total anyReplica leader allReplicas belowMinIsr;
     ChoiceOutcome: bytesMoved;
     CopiedBytes: fullLocal lastTiered saved;
@@ -51,7 +51,7 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     OverviewLine: bytes;
     PartitionMove: bytes;
     PlacedTopic: partitionBytes;
-    PlanTime: seconds;
+    PlanTime: seconds pacedSeconds sufficientThrottle;
     PodDisk: bytes capacity % percent;
     PodExposure: bytes % bytesPercent;
     RackBalance: % beforePercent afterPercent;

@@ -148,6 +148,19 @@ def test_a_partial_view_is_never_fine(kafka, user):
     assert kafka.admin.list_topics(timeout=30).topics.keys() == TOPICS.keys()
 
 
+def test_measuring_writes_needs_only_describe_and_warns_without_it(kafka):
+    def measure(user, period):
+        return kafka.run("snapshot", "--measure-writes", period, server=kafka.address("SASL"), properties=login(user))
+
+    rates = {it["topic"]: it["bytesPerSecond"] for it in json.loads(measure("reader", "1s").stdout)["writeRates"]}
+    assert rates == {name: [0] * len(rows) for name, rows in TOPICS.items()}
+    denied = measure("narrow", "1h")
+    assert (
+        "warning: cannot measure all writes" in denied.stderr and "Describe permission on the cluster" in denied.stderr
+    )
+    assert "writeRates" not in json.loads(denied.stdout)
+
+
 def test_confluent_kafka_detects_a_partial_view(kafka):
     settings = {"bootstrap.servers": kafka.address("SASL"), "ssl.ca.location": str(kafka.home / "tls/ca.pem")}
     settings |= {"security.protocol": "SASL_SSL", "sasl.mechanism": "PLAIN", "sasl.password": "dummy"}

@@ -166,9 +166,11 @@ class BusiestLeader:
     bytes: int | None
     """Their size in bytes, or `None` if over a tenth of the cluster's sizes are unknown, or no partition holds data."""
     percent_of_mean: str
-    """Those bytes as a percentage of the mean. Without bytes, this counts partitions."""
+    """Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions."""
     sizes_unknown: int
     """Number of its partitions whose size is unknown. In the bytes, each counts as an average partition."""
+    write_rate: int | None = None
+    """The bytes per second that are written to its partitions, if brokers are compared by write rates."""
     percent_of_mean_number: float = field(default=NOT_SET, compare=False, repr=False)
     """`percent_of_mean` as a number."""
 

@@ -58,4 +58,4 @@ class Batch(WithPlan):
     bytes: int | None
     """Bytes to copy, or `None` if a size is unknown."""
     seconds: int | None
-    """The minimum copy time in seconds, or `None` without a throttle or sizes."""
+    """The minimum copy time in seconds, or `None` without a throttle or sizes, or if it never finishes."""

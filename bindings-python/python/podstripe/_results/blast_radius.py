@@ -45,6 +45,9 @@ class BlastRadius(Answer):
     """Notes about the input."""
     indirect: IndirectReach | None = NOT_SET
     """What the selected brokers affect through coordinators and the quorum, or `None` if none were selected."""
+    writes: Share | None = None
+    """The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write
+    rates."""
 
 
 @with_added_fields
@@ -108,6 +111,8 @@ class SetRadius(Radius):
     """The pod or rack name, or `None` for brokers without one."""
     brokers: tuple[int, ...]
     """The brokers, sorted by id."""
+    writes: Share | None = None
+    """The bytes per second written to the hosted partitions, as a share of all writes. Needs write rates."""
 
 
 @with_added_fields

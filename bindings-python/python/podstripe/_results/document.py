@@ -76,6 +76,8 @@ class Document(Answer):
     """The configs of topics and brokers that this input does not list."""
     may_be_filtered: bool | None = None
     """Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all."""
+    write_rates: Rows[TopicWriteRates] = ()
+    """The write rates of the topics that were measured."""
 
 
 @with_added_fields
@@ -205,6 +207,20 @@ class Configs:
     """The configs of each topic."""
     broker: dict[str, dict[str, str]]
     """Those configs of each broker that podstripe uses, by broker id. The empty id has the cluster's defaults."""
+
+
+@with_added_fields
+@with_key
+@dataclass(frozen=True, slots=True)
+class TopicWriteRates:
+    """The write rates of one topic."""
+
+    topic: str
+    """The topic."""
+    seconds: int
+    """The length of the period that the rates cover."""
+    bytes_per_second: tuple[int | None, ...]
+    """The rate of each partition, from partition 0 on, as one replica stores it. It is `None` where unknown."""
 
 
 @with_added_fields

@@ -57,6 +57,8 @@ NoteCode = Literal[
     "DEFAULT_USED",
     "REPLICA_LACKS_DATA",
     "DEMOTED_BROKER",
+    "WRITES_MEASURED",
+    "THROTTLE_TOO_LOW",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -305,6 +307,7 @@ FindingCode = Literal[
     "SINGLE_REPLICA",
     "SIZES_UNKNOWN",
     "THROTTLE_LEFT_BEHIND",
+    "THROTTLE_TOO_LOW",
     "TIERED_FOLLOWERS",
     "TOO_FEW_BROKERS",
     "TOPIC_MARKED_FOR_DELETION",
@@ -320,6 +323,7 @@ FindingCode = Literal[
     "UNKNOWN_POD",
     "UNREPLICATED_TOPIC",
     "VACUOUS_ISOLATION",
+    "WRITE_RATE_UNKNOWN",
     "WRONG_CLUSTER",
 ]
 """A stable code to match on. See docs/codes.md."""

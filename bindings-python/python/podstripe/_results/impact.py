@@ -145,7 +145,12 @@ class PlanTime:
     per_broker: Rows[BrokerTime]
     """The time for each throttled broker, sorted by id, outbound before inbound."""
     seconds: int | None
-    """The longest time of any broker in seconds, or `None` if a copy never finishes."""
+    """The longest time of any broker in seconds if all moves start at once, or `None` if a copy then never finishes."""
+    paced_seconds: int | None = None
+    """The time if busy partitions take turns, as in `apply`. It is set only if writes are known and every copy
+    finishes."""
+    sufficient_throttle: int | None = None
+    """A throttle in bytes per second at which every copy finishes in its turn. It is set only if writes are known."""
 
 
 @with_added_fields

@@ -169,6 +169,8 @@ class PodExposure:
     """Number of partitions that go offline if the whole pod fails."""
     bytes_percent_number: float | None = field(default=NOT_SET, compare=False, repr=False)
     """`bytes_percent` as a number."""
+    writes: Share | None = None
+    """The bytes per second written to the partitions in the pod, as a share of all writes. Needs write rates."""
 
 
 @with_added_fields

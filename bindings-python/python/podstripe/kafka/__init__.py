@@ -18,6 +18,7 @@ docs/apply.md, docs/deploy.md and docs/probe.md. `enforce` keeps new topics unde
 from __future__ import annotations
 
 import time
+import warnings
 from collections.abc import Callable, Collection
 from importlib import import_module
 from importlib.util import find_spec
@@ -27,7 +28,7 @@ from .. import _native, _reads
 from ._admin import Admin, AdminLike, ConfluentAdmin, ConfluentConsumer
 from ._execute.error import ExecutionError, LeaseError
 from ._internals import require
-from ._reader import Reader
+from ._reader import Reader, write_rates_in
 
 if TYPE_CHECKING:
     from .._cluster import Cluster
@@ -45,6 +46,7 @@ PARTS: tuple[Part, ...] = _reads.PARTS
 """All parts, in read order. Logs are read before topics so that a newly created topic does not appear stray."""
 
 _RETRY_SECONDS = 0.5
+_LONGEST_MEASUREMENT = 24 * 3600
 
 __all__ = [
     "PARTS",
@@ -114,6 +116,8 @@ def read(
     consumer: ConfluentConsumer | None = None,
     published: bool = True,
     all_configs: bool = False,
+    measure_writes: float | None = None,
+    warn: Callable[[str], None] = warnings.warn,
 ) -> Snapshot:
     """Reads a cluster through a kafka-python `KafkaAdminClient` or a confluent-kafka `AdminClient`.
 
@@ -128,7 +132,15 @@ def read(
     false. confluent-kafka needs a `consumer` for that: a `Consumer` of its own, with `enable.auto.commit` off.
 
     Of a topic's configs, it reads those that reports use, or with `all_configs` every one, for comparing a topics file.
+
+    With `measure_writes`, it first watches the logs for so many seconds, and adds each partition's write rate. That
+    needs kafka-python. `warn` receives the reason if rates cannot be measured.
     """
+    readings: list[dict[str, Any]] | None = None
+    if measure_writes is not None:
+        if type(measure_writes) not in (int, float) or not 1 <= measure_writes <= _LONGEST_MEASUREMENT:
+            raise ValueError(f"measure_writes: expected 1 to {_LONGEST_MEASUREMENT} seconds, got {measure_writes!r}")
+        parts = {*parts, "topics"}
     deadline = time.monotonic() + retry_for
 
     def has_time() -> bool:
@@ -140,13 +152,22 @@ def read(
         if all_configs:
             reader.configs = None
         try:
-            snapshot = _read_once(reader, parts, progress, published)
+            if measure_writes is not None and readings is None:
+                if progress is not None:
+                    progress("writes")
+                readings = reader.log_readings(measure_writes, warn)
+                started = time.monotonic()
+                deadline = started + retry_for
+            snapshot = _read_once(reader, parts, progress, published, readings)
             if not (reader.should_retry and has_time()):
-                return snapshot
+                break
         except Exception as error:
             if not (reader.is_transient(error) and has_time()):
                 raise
         time.sleep(_RETRY_SECONDS)
+    if readings is not None and write_rates_in(snapshot) is None:
+        warn("no write rate was measured, so leaders are compared by size or count, and no throttle is checked")
+    return snapshot
 
 
 def load(
@@ -156,12 +177,23 @@ def load(
     retry_for: float = 0,
     consumer: ConfluentConsumer | None = None,
     all_configs: bool = False,
+    measure_writes: float | None = None,
+    progress: Callable[[str], None] | None = None,
     **options: Any,
 ) -> Cluster:
     """Reads a cluster as `read` does, and loads it. `options` are those of `podstripe.load`, such as `pods`."""
     from .._calls import load as load_snapshot
 
-    return load_snapshot(read(admin, parts, retry_for=retry_for, consumer=consumer, all_configs=all_configs), **options)
+    snapshot = read(
+        admin,
+        parts,
+        progress=progress,
+        retry_for=retry_for,
+        consumer=consumer,
+        all_configs=all_configs,
+        measure_writes=measure_writes,
+    )
+    return load_snapshot(snapshot, **options)
 
 
 def _reader_of(admin: AdminLike | ConfluentAdmin, consumer: ConfluentConsumer | None = None) -> Reader:
@@ -182,9 +214,13 @@ def _reader_of(admin: AdminLike | ConfluentAdmin, consumer: ConfluentConsumer | 
 
 
 def _read_once(
-    reader: Reader, parts: Collection[Part], progress: Callable[[str], None] | None, published: bool
+    reader: Reader,
+    parts: Collection[Part],
+    progress: Callable[[str], None] | None,
+    published: bool,
+    readings: list[dict[str, Any]] | None = None,
 ) -> Snapshot:
-    request: dict[str, Any] = {}
+    request: dict[str, Any] = {"logReadings": readings} if readings else {}
     for part in PARTS:
         if part in parts:
             if progress is not None:

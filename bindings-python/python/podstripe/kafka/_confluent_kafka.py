@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import Future
 from typing import Any, TypeVar, cast
 
@@ -107,6 +107,10 @@ class ConfluentKafka(Reader):
 
     def empty_log_dirs(self) -> dict[str, Any]:
         return {}
+
+    def log_readings(self, seconds: float, warn: Callable[[str], None]) -> list[dict[str, Any]]:
+        warn("confluent-kafka cannot read the sizes of logs; use kafka-python to measure writes")
+        return []
 
     def groups(self) -> dict[str, Any]:
         listed = self.ask("groups", _result, self.admin.list_consumer_groups(request_timeout=SECONDS))

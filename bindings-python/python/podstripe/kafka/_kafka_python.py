@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property
 from typing import Any
@@ -24,6 +24,7 @@ from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 from .._reads import BROKER_CONFIGS, PROBE_TOPIC, PROBES
 from ._admin import Admin, Reassignments, TopicMetadata
 from ._internals import address_of, forget_controller, prepare, refresh_brokers, release_of
+from ._log_readings import LogReadings
 from ._reader import RESTRICTED, Reader
 from ._requests import (
     ConsumerGroupDescribeRequest,
@@ -255,6 +256,9 @@ class KafkaPython(Reader):
 
     def empty_log_dirs(self) -> dict[str, Any]:
         return {"emptyLogDirs": self._directories("cordonedBrokers", [])}
+
+    def log_readings(self, seconds: float, warn: Callable[[str], None]) -> list[dict[str, Any]]:
+        return LogReadings(self.admin).measure(seconds, warn)
 
     def _directories(self, what: str, topics: list[Any] | None) -> list[dict[str, Any]]:
         requests = {broker: DescribeLogDirsRequest(topics=topics) for broker in self._live()}

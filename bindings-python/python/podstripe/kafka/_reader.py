@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Mapping
 from concurrent.futures import Future
@@ -28,6 +29,12 @@ def within(seconds: float, job: Callable[[], Answer]) -> Answer:
 
     Thread(target=work, daemon=True).start()
     return result.result(seconds)
+
+
+def write_rates_in(snapshot: str) -> list[dict[str, Any]] | None:
+    """Returns the write rates of a snapshot. Most have none, and are not parsed."""
+    rates: list[dict[str, Any]] | None = json.loads(snapshot).get("writeRates") if '"writeRates"' in snapshot else None
+    return rates
 
 
 class Reader(ABC):
@@ -97,6 +104,10 @@ class Reader(ABC):
     @abstractmethod
     def empty_log_dirs(self) -> dict[str, Any]:
         """The log directories alone, which say whether a broker is cordoned."""
+
+    @abstractmethod
+    def log_readings(self, seconds: float, warn: Callable[[str], None]) -> list[dict[str, Any]]:
+        """Watches the logs for so long, and returns the readings from which write rates are derived."""
 
     @abstractmethod
     def groups(self) -> dict[str, Any]:

@@ -127,6 +127,15 @@ def offsets_request(
     )
 
 
+def log_dirs_request(partitions: Iterable[tuple[str, int]]) -> DescribeLogDirsRequest:
+    """Returns a request for the sizes of these partitions."""
+    wanted: dict[str, list[int]] = {}
+    for name, id in partitions:
+        wanted.setdefault(name, []).append(id)
+    topic = DescribeLogDirsRequest.DescribableLogDirTopic
+    return DescribeLogDirsRequest(topics=[topic(topic=name, partitions=ids) for name, ids in wanted.items()])
+
+
 def end_offsets(admin: Admin, topic: str) -> dict[int, int]:
     """Returns the end offset of each partition whose leader responds."""
     led: dict[int, dict[tuple[str, int], int]] = {}

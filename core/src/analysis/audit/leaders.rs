@@ -1,4 +1,4 @@
-//! Finds the broker that leads the most data. Size stands in for traffic, which is not known.
+//! Finds the broker that leads the most writes. Without write rates, size stands in for them.
 //!
 //! The figure is about the leaders of now. The finding is about the preferred leaders, because only those can be planned.
 
@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::relief::Relief;
 use crate::{
     analysis::{
-        Finding, FindingCode, Judge, Severity, Share, TopicSizes,
+        DAY_SECONDS, Finding, FindingCode, Judge, Severity, Share, TopicSizes,
         fair_share::tolerance::{FAIR, tiny_bytes},
         leader_of, percent_tenths, ratio_text,
     },
@@ -38,10 +38,13 @@ pub struct BusiestLeader {
     pub partitions: u64,
     /// Their size in bytes, or `None` if over a tenth of the cluster's sizes are unknown, or no partition holds data.
     pub bytes: Option<Decimal>,
-    /// Those bytes as a percentage of the mean. Without bytes, this counts partitions.
+    /// Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions.
     pub percent_of_mean: String,
     /// Number of its partitions whose size is unknown. In the bytes, each counts as an average partition.
     pub sizes_unknown: u64,
+    /// The bytes per second that are written to its partitions, if brokers are compared by write rates.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub write_rate: Option<Decimal>,
 }
 
 impl BusiestLeader {
@@ -52,7 +55,13 @@ impl BusiestLeader {
 
     /// Returns what was compared.
     pub(crate) const fn measure(&self) -> &'static str {
-        if self.bytes.is_some() { "amount of data" } else { "count" }
+        if self.write_rate.is_some() {
+            "write rate"
+        } else if self.bytes.is_some() {
+            "amount of data"
+        } else {
+            "count"
+        }
     }
 }
 
@@ -62,6 +71,8 @@ struct Led {
     partitions: u64,
     sizes_unknown: u64,
     bytes: i128,
+    /// In bytes per second. It stays 0 without usable rates.
+    writes: i128,
 }
 
 /// What each broker leads, in the order of the judge's index.
@@ -69,7 +80,7 @@ pub(crate) struct Leadership<'a> {
     judge: &'a Judge<'a>,
     current: Vec<Led>,
     preferred: Vec<Led>,
-    /// The topics that have sizes and that `balance_leaders` changes.
+    /// The topics that have sizes or rates, and that `balance_leaders` changes.
     topics: Vec<&'a TopicState>,
     /// The preferred leader of each of their partitions. This is much faster to search than the partitions are.
     firsts: Vec<BrokerId>,
@@ -88,11 +99,11 @@ impl<'a> Leadership<'a> {
         for now in &topic.partitions {
             let target = now.target();
             let Some(leader) = self.live_leader(now, &target) else { continue };
-            let size = led_size(now, leader, sizes);
-            count(&mut self.current, index.place(leader), size, 1);
-            count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), size, 1);
+            let load = Led::of(now, leader, sizes);
+            count(&mut self.current, index.place(leader), load, 1);
+            count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), load, 1);
         }
-        if !sizes.is_empty() && !is_internal(&topic.name) {
+        if (!sizes.is_empty() || sizes.rates.is_some()) && !is_internal(&topic.name) {
             self.topics.push(topic);
             self.firsts
                 .extend(topic.partitions.iter().map(|now| now.replicas.first().copied().unwrap_or(-1)));
@@ -103,10 +114,10 @@ impl<'a> Leadership<'a> {
     pub(crate) fn reorder(&mut self, now: &PartitionState, replicas: &[BrokerId], sizes: TopicSizes<'_>) {
         let target = now.target();
         let Some(leader) = self.live_leader(now, &target) else { return };
-        let size = led_size(now, leader, sizes);
+        let load = Led::of(now, leader, sizes);
         let index = self.judge.index();
-        count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), size, -1);
-        count(&mut self.preferred, replicas.first().and_then(|id| index.place(*id)), size, 1);
+        count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), load, -1);
+        count(&mut self.preferred, replicas.first().and_then(|id| index.place(*id)), load, 1);
     }
 
     fn live_leader(&self, now: &PartitionState, target: &[BrokerId]) -> Option<BrokerId> {
@@ -126,27 +137,32 @@ impl<'a> Leadership<'a> {
     fn busiest_of(&self, brokers: &[Led]) -> Option<BusiestLeader> {
         let bytes = estimated_bytes(brokers);
         let counts: Vec<i128> = brokers.iter().map(|led| led.partitions.into()).collect();
-        let loads = self.ranked(bytes.as_ref().unwrap_or(&counts));
+        let written = written_bytes(brokers);
+        let loads = self.ranked(written.as_ref().or(bytes.as_ref()).unwrap_or(&counts));
         let Load { at, broker, level, .. } = *loads.first().filter(|it| it.level > 0)?;
-        let Led { partitions, sizes_unknown, .. } = *brokers.get(at)?;
+        let Led { partitions, sizes_unknown, writes, .. } = *brokers.get(at)?;
         Some(BusiestLeader {
             broker,
             partitions,
             bytes: bytes.and_then(|all| all.get(at).copied()).map(Decimal::from),
             percent_of_mean: Share::of_wide(level, FAIR).percent(),
             sizes_unknown,
+            write_rate: written.map(|_| writes.into()),
         })
     }
 
     /// Reports a broker that is the preferred leader of far more than the mean of the bytes, if reordering can relieve it.
     pub(super) fn hot_leader(&self, cluster: Relief<'_>) -> Option<Finding> {
-        let bytes = estimated_bytes(&self.preferred)?;
+        let (bytes, amount) = match written_bytes(&self.preferred) {
+            Some(bytes) => (bytes, "write traffic"),
+            None => (estimated_bytes(&self.preferred)?, "data"),
+        };
         let loads = self.ranked(&bytes);
         let mut busy = loads.iter().take(MOST_BROKERS).take_while(|it| it.level >= TOO_BUSY);
         let hot = busy
             .find(|it| self.judge.takes_leaders(it.broker) && self.can_relieve(it, bytes.clone(), cluster))?;
         let message = format!(
-            "broker {} is the preferred leader of {} times as much data as the average broker",
+            "broker {} is the preferred leader of {} times as much {amount} as the average broker",
             hot.broker,
             ratio_text(hot.level, FAIR)
         );
@@ -162,11 +178,13 @@ impl<'a> Leadership<'a> {
         for topic in &self.topics {
             for (now, first) in topic.partitions.iter().zip(&mut firsts) {
                 if *first == load.broker && cluster.is_free(topic, now) {
-                    led.extend(cluster.sizes.of(topic).partition(now).map(|size| (i128::from(size), now)));
+                    led.extend(cluster.sizes.of(topic).leader_load(now).map(|size| (i128::from(size), now)));
                 }
             }
         }
         let capacity = cluster.ledger.usage(load.broker).and_then(|(_, capacity)| capacity);
+        // The size of a disk says nothing about how much traffic is negligible.
+        let capacity = capacity.filter(|_| cluster.sizes.traffic().is_none());
         if own - load.mean <= tiny_bytes(capacity, led.len() as i128) {
             return false;
         }
@@ -227,19 +245,32 @@ struct Load {
     level: i128,
 }
 
-/// Returns the size of the leader's replica, or else that of the partition.
-fn led_size(now: &PartitionState, leader: BrokerId, sizes: TopicSizes<'_>) -> Option<u64> {
-    sizes.replica(now, leader).or_else(|| sizes.partition(now))
+impl Led {
+    /// Returns the load of one partition. Its size is that of the leader's replica, if that is known.
+    fn of(now: &PartitionState, leader: BrokerId, sizes: TopicSizes<'_>) -> Self {
+        let size = sizes.replica(now, leader).or_else(|| sizes.partition(now));
+        Self {
+            partitions: 1,
+            sizes_unknown: size.is_none().into(),
+            bytes: size.unwrap_or(0).into(),
+            writes: sizes.traffic(now).unwrap_or(0).into(),
+        }
+    }
 }
 
 /// Adds a partition to the broker at an index, or with a `sign` of -1 removes it.
-fn count(brokers: &mut [Led], at: Option<usize>, size: Option<u64>, sign: i64) {
+fn count(brokers: &mut [Led], at: Option<usize>, partition: Led, sign: i64) {
     let Some(led) = at.and_then(|at| brokers.get_mut(at)) else { return };
     led.partitions = led.partitions.saturating_add_signed(sign);
-    match size {
-        Some(size) => led.bytes += i128::from(size) * i128::from(sign),
-        None => led.sizes_unknown = led.sizes_unknown.saturating_add_signed(sign),
-    }
+    led.sizes_unknown = led.sizes_unknown.saturating_add_signed(partition.sizes_unknown.cast_signed() * sign);
+    led.bytes += partition.bytes * i128::from(sign);
+    led.writes += partition.writes * i128::from(sign);
+}
+
+/// Returns the bytes that are written to each broker in a day, or `None` without write rates.
+fn written_bytes(brokers: &[Led]) -> Option<Vec<i128>> {
+    let bytes = brokers.iter().map(|led| led.writes * i128::from(DAY_SECONDS));
+    bytes.clone().any(|bytes| bytes > 0).then(|| bytes.collect())
 }
 
 /// Returns the bytes of each broker, with the mean in place of an unknown size. Returns `None` if too little is known.

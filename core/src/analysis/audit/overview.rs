@@ -1,4 +1,4 @@
-//! The six lines of a health check, and the headline above them.
+//! The lines of a health check, and the headline above them.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -6,16 +6,17 @@ use super::{failures::WorstFailure, leaders::TOO_BUSY, result::Audit};
 use crate::{
     analysis::{
         FindingCode, NotChecked, Overview, OverviewLine, Problems, Severity, fair_share::tolerance::FAIR,
-        percent_tenths,
+        percent_tenths, size_text,
     },
     error::{count_of, joined},
+    state::WriteRates,
     value::brief,
 };
 
 impl Audit {
     /// Writes the overview, once the findings and causes are complete.
-    pub(crate) fn summarize(&mut self) {
-        let lines = Vec::from([
+    pub(crate) fn summarize(&mut self, rates: Option<&WriteRates>) {
+        let mut lines = Vec::from([
             self.availability(),
             self.disk_line(),
             self.leader_line(),
@@ -23,6 +24,7 @@ impl Audit {
             self.rack_line(),
             self.isolation_line(),
         ]);
+        lines.extend(rates.map(OverviewLine::write_rates));
         let problems = Problems { findings: &self.findings, causes: &self.causes };
         let partitions = count_of("partition", self.health.partitions);
         let subject = format!("{partitions} on {}", count_of("broker", self.load.len()));
@@ -104,13 +106,15 @@ impl Audit {
         // These findings explain a busy leader, but may also occur without one.
         let codes = [FindingCode::HotLeader, FindingCode::LeaderSkew, FindingCode::LeadersNotPreferred];
         let is_busy = tenths * FAIR >= TOO_BUSY * 1000;
+        let severity = self.severity(&codes).filter(|_| is_busy);
+        if let Some(rate) = leader.write_rate {
+            return OverviewLine::new(LABEL, format!("{text}, {}/s", size_text(rate.get()))).marked(severity);
+        }
         let before_size = match leader.sizes_unknown {
             0 => ", ".into(),
             count => format!(" ({count} of unknown size), about "),
         };
-        OverviewLine::new(LABEL, text)
-            .with_size(&before_size, leader.bytes)
-            .marked(self.severity(&codes).filter(|_| is_busy))
+        OverviewLine::new(LABEL, text).with_size(&before_size, leader.bytes).marked(severity)
     }
 
     fn rack_line(&self) -> OverviewLine {

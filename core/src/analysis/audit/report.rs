@@ -61,7 +61,7 @@ pub struct AuditOptions {
 /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
     let mut audit = audit_with(state, judge, options, (None, &DiskLimits::default()))?;
-    audit.summarize();
+    audit.summarize(None);
     Ok(audit)
 }
 

@@ -90,6 +90,9 @@ pub struct SetRadius {
     pub bytes_led: Bytes,
     /// Size in bytes of all replicas in the cluster, or `None` if no sizes are given.
     pub bytes_total: Bytes,
+    /// The bytes per second written to the hosted partitions, as a share of all writes. Needs write rates.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub writes: Option<Share>,
 }
 
 /// A topic with a replica on the failing brokers.
@@ -233,6 +236,7 @@ impl Radius {
             bytes_hosted: self.bytes_hosted,
             bytes_led: self.bytes_led,
             bytes_total: self.bytes_total,
+            writes: None,
         }
     }
 }

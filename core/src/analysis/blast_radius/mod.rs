@@ -6,3 +6,4 @@ pub(super) mod group_coordinators;
 pub(super) mod indirect;
 pub(crate) mod report;
 pub(super) mod topic_conditions;
+pub(super) mod writes;

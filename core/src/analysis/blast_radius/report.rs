@@ -23,7 +23,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerIndex, Bytes, Condition, Coordinates, GroupCoordinator, NamedBrokers, Radius, SetRadius,
+        BrokerIndex, Bytes, Condition, Coordinates, GroupCoordinator, NamedBrokers, Radius, SetRadius, Share,
         TopicConditions, TouchedTopic, WhatIf, WhatIfChoices, brokers_by_pod, brokers_by_rack, by_name,
         leader_of, min_isr,
         partitions::condition::in_sync,
@@ -115,6 +115,9 @@ pub struct BlastRadius {
     pub notes: Vec<Note>,
     /// What the selected brokers affect through coordinators and the quorum, or `None` if none were selected.
     pub indirect: Option<IndirectReach>,
+    /// The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write rates.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub writes: Option<Share>,
 }
 
 /// Computes the blast radius of a set of brokers, except [`BlastRadius::indirect`].
@@ -171,6 +174,7 @@ pub(crate) fn blast_radius(
         partitions: Vec::new(),
         groups: Vec::new(),
         indirect: None,
+        writes: None,
         notes: strangers
             .as_ref()
             .filter(|strangers| !strangers.is_empty())

@@ -14,6 +14,7 @@ pub(crate) struct Led {
     pub(crate) count: i32,
     /// Those whose size is unknown or 0.
     pub(crate) empty: i32,
+    /// Their size, or with write rates the bytes written to them in a day.
     pub(crate) bytes: i128,
 }
 
@@ -149,7 +150,7 @@ impl Totals {
         let sizes = sizes.of(topic);
         for now in &topic.partitions {
             self.lagging += sign * i32::from(now.may_lag());
-            let (target, size) = (now.target(), sizes.partition(now).unwrap_or(0));
+            let (target, size) = (now.target(), sizes.leader_load(now).unwrap_or(0));
             for id in target.iter() {
                 if let Some(total) = self.index.place(*id).and_then(|at| self.brokers.get_mut(at)) {
                     total.replicas += sign;

@@ -79,7 +79,7 @@ codes! {
         GoalNotRecorded = "GOAL_NOT_RECORDED",
         /// Kafka would reject a new order of some replica lists, so a deployment cannot take their leadership from a bad build.
         HandBackUnavailable = "HAND_BACK_UNAVAILABLE",
-        /// A broker is the preferred leader of at least 1.5 times the mean of the bytes, and reordering replicas would help.
+        /// A broker is the preferred leader of at least 1.5 times the mean of the writes or bytes, and reordering replicas would help.
         HotLeader = "HOT_LEADER",
         /// Partitions of internal topics do not meet the goal, and the plan skips them.
         InternalTopics = "INTERNAL_TOPICS",
@@ -245,6 +245,8 @@ codes! {
         SizesUnknown = "SIZES_UNKNOWN",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
+        /// A move would never finish, because replicating new writes uses the whole throttle.
+        ThrottleTooLow = "THROTTLE_TOO_LOW",
         /// New replicas of tiered topics only follow, so leaders need balancing later.
         TieredFollowers = "TIERED_FOLLOWERS",
         /// Partitions have too few eligible brokers to reach the goal or satisfy their rule.
@@ -275,6 +277,8 @@ codes! {
         UnreplicatedTopic = "UNREPLICATED_TOPIC",
         /// Every broker is in an isolated pod, so partitions without a rule may use any broker.
         VacuousIsolation = "VACUOUS_ISOLATION",
+        /// The write rate of a partition is unknown, so the throttle is not checked for its move.
+        WriteRateUnknown = "WRITE_RATE_UNKNOWN",
         /// The plan or journal belongs to another cluster.
         WrongCluster = "WRONG_CLUSTER",
     }
@@ -330,6 +334,7 @@ impl FindingCode {
             | Self::NothingLeftInSync
             | Self::NothingToCopyFrom
             | Self::UnavailableBroker
+            | Self::ThrottleTooLow
             | Self::TooFewBrokers => &[Error, Warning],
             Self::IsolationBroken | Self::NoIsolatedPartition | Self::ReplicaLacksData => {
                 &[Error, Warning, Info]
@@ -382,6 +387,7 @@ impl FindingCode {
             | Self::ShorterPlan
             | Self::TieredFollowers
             | Self::UnderusedBroker
+            | Self::WriteRateUnknown
             | Self::UnavailableBrokerKept => &[Info],
             _ => &[Warning],
         }

@@ -4,7 +4,12 @@ use alloc::{sync::Arc, vec::Vec};
 use serde::Serialize;
 
 use super::{copied::Copied, disk_change::left_to_copy, partition_at::PartitionAt, transition::Transition};
-use crate::{analysis::CopyMove, cluster::BrokerId, value::Decimal};
+use crate::{
+    analysis::{CopyLoad, CopyMove},
+    cluster::BrokerId,
+    state::PartitionState,
+    value::Decimal,
+};
 
 /// A replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -75,12 +80,13 @@ pub(super) struct Copies {
     /// Whether the total from the last tiered offset omits partitions that are not listed as unknown.
     lacks_offsets: bool,
     /// The copies whose bytes are known.
-    pub(super) sent: Vec<CopyMove>,
+    pub(super) sent: CopyLoad,
 }
 
 impl Copies {
     pub(super) fn add(
         &mut self,
+        now: &PartitionState,
         transition: &Transition<'_>,
         copied: &Copied,
         last_tiered: bool,
@@ -92,6 +98,7 @@ impl Copies {
         // Of a partition without a leader, the preferred one will send, if any.
         let leader = transition.leader.or_else(|| transition.now.first().copied());
         let mut lacks = false;
+        let mut sent = Vec::new();
         for broker in &transition.continues {
             self.adds += 1;
             let Some(left) = left_to_copy(full, size_on(*broker)) else {
@@ -104,7 +111,7 @@ impl Copies {
             self.last_tiered += i128::from(left);
             if let Some(leader) = leader {
                 let bytes = left.unsigned_abs();
-                self.sent.push(CopyMove { leader, dest: *broker, bytes, write_rate: copied.write_rate });
+                sent.push(CopyMove { leader, dest: *broker, bytes, write_rate: copied.write_rate });
             }
         }
         for broker in &transition.adds {
@@ -130,9 +137,10 @@ impl Copies {
             }
             if let (Some(leader), Some(bytes)) = (leader, chosen.bytes) {
                 let bytes = u64::try_from(bytes).unwrap_or_default();
-                self.sent.push(CopyMove { leader, dest: *broker, bytes, write_rate: copied.write_rate });
+                sent.push(CopyMove { leader, dest: *broker, bytes, write_rate: copied.write_rate });
             }
         }
+        self.sent.add(now, &sent);
         let lacks_offset = tiered.is_none() && !copied.retry;
         lacks |= !transition.adds.is_empty() && (full.is_none() || last_tiered && lacks_offset);
         self.lacks_offsets |= !transition.adds.is_empty() && !last_tiered && full.is_some() && lacks_offset;

@@ -5,20 +5,22 @@ use core::num::NonZeroU64;
 
 use super::{answer::Impact, canary_check::CanaryCheck};
 use crate::{
-    analysis::{Overview, OverviewLine, Problems, Severity, duration_text, size_text},
+    analysis::{MEGABYTE, Overview, OverviewLine, Problems, Severity, duration_text, size_text},
     error::{count_of, joined, named},
+    state::WriteRates,
     value::Decimal,
 };
 
 impl Impact {
     /// Writes the overview, once the findings and causes are complete.
-    pub(crate) fn summarize(&mut self, throttle: Option<NonZeroU64>) {
+    pub(crate) fn summarize(&mut self, throttle: Option<NonZeroU64>, rates: Option<&WriteRates>) {
         let copied = self.moves.replica_adds + self.moves.replica_continues;
         let lines = [
             self.copies(),
             self.tiered(),
             OverviewLine::removals(self.moves.replica_removes, copied),
             self.time(throttle),
+            throttle.and(rates).filter(|_| copied > 0).map(OverviewLine::measured_writes),
             self.leader_changes(),
             self.coordinators(),
             self.groups(),
@@ -74,13 +76,21 @@ impl Impact {
             return None;
         }
         let rate = format!("{}/s per broker", size_text(throttle?.get().into()));
-        Some(match self.time.as_ref()?.seconds {
-            Some(seconds) => {
-                OverviewLine::new("time", format!("at least {} at {rate}", duration_text(seconds.get())))
+        let time = self.time.as_ref()?;
+        let Some(seconds) = time.paced_seconds.or(time.seconds).map(Decimal::get) else {
+            let enough = time.sufficient_throttle?.get() / MEGABYTE;
+            let why =
+                format!("at {rate}, producers write faster than replicas are copied; {enough}MB/s is enough");
+            return Some(never(why).marked(Some(Severity::Error)));
+        };
+        let at_once = match time.seconds.map(Decimal::get) {
+            None => " with apply; Kafka's tool starts all moves at once, and would never finish".into(),
+            Some(longer) if longer > seconds + seconds / 10 => {
+                format!(" with apply, and {} with Kafka's tool", duration_text(longer))
             }
-            None => never(format!("at {rate}, producers write faster than replicas are copied"))
-                .marked(Some(Severity::Error)),
-        })
+            Some(_) => String::new(),
+        };
+        Some(OverviewLine::new("time", format!("at least {} at {rate}{at_once}", duration_text(seconds))))
     }
 
     fn leader_changes(&self) -> Option<OverviewLine> {

@@ -16,7 +16,7 @@ pub struct PartitionLog {
     pub partition: i32,
     /// The known offsets and sizes.
     pub log: KnownLog,
-    /// The partition's produce rate in bytes per second.
+    /// The partition's produce rate in bytes per second. If it is 0, the cluster's measured rate applies.
     pub write_rate: u64,
     /// Whether it is tiered (`remote.storage.enable`).
     pub remote: Option<bool>,

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 use serde::Serialize;
 
 use crate::{
-    analysis::{BrokerTime, CopyTime},
+    analysis::{BrokerTime, CopyLoad, CopyRates, CopyTime},
     value::Decimal,
 };
 
@@ -16,12 +16,32 @@ use crate::{
 pub struct PlanTime {
     /// The time for each throttled broker, sorted by id, outbound before inbound.
     pub per_broker: Vec<BrokerTime>,
-    /// The longest time of any broker in seconds, or `None` if a copy never finishes.
+    /// The longest time of any broker in seconds if all moves start at once, or `None` if a copy then never finishes.
     pub seconds: Option<Decimal>,
+    /// The time if busy partitions take turns, as in `apply`. It is set only if writes are known and every copy finishes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paced_seconds: Option<Decimal>,
+    /// A throttle in bytes per second at which every copy finishes in its turn. It is set only if writes are known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sufficient_throttle: Option<Decimal>,
+}
+
+impl PlanTime {
+    /// Returns the time of these copies. `is_endless` is whether the plan has no end for another reason.
+    pub(super) fn new(load: &CopyLoad, throttle: u64, is_endless: bool) -> Self {
+        let at_once = load.at_once(CopyRates { leader: Some(throttle), follower: Some(throttle) });
+        let sufficient_throttle = load.sufficient_throttle();
+        Self {
+            per_broker: at_once.per_broker,
+            seconds: at_once.seconds.filter(|_| !is_endless),
+            paced_seconds: sufficient_throttle.filter(|_| !is_endless).and_then(|_| load.paced(throttle)),
+            sufficient_throttle,
+        }
+    }
 }
 
 impl From<CopyTime> for PlanTime {
     fn from(CopyTime { per_broker, seconds }: CopyTime) -> Self {
-        Self { per_broker, seconds }
+        Self { per_broker, seconds, paced_seconds: None, sufficient_throttle: None }
     }
 }

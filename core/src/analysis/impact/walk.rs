@@ -24,9 +24,8 @@ use super::{
 use crate::{
     analysis::with_advice,
     analysis::{
-        Condition, CopyRates, Counts, DirectoryCost, DirectoryMove, DirectoryMoves, Finding, FindingCode,
-        NotChecked, Outage, Overview, Severity, TopicSizes, VACUOUS, copy_time, ignored_rules, leader_of,
-        min_isr,
+        Condition, Counts, DirectoryCost, DirectoryMove, DirectoryMoves, Finding, FindingCode, NotChecked,
+        Outage, Overview, Severity, TopicSizes, VACUOUS, ignored_rules, leader_of, min_isr,
         partitions::{
             checks::{About, marked_for_deletion},
             condition::in_sync,
@@ -160,7 +159,11 @@ impl Walk<'_> {
         let was_misplaced = !judge.misplaced(set, &partition.target()).is_empty();
         let (mut after, mut is_misplaced) = (before, was_misplaced);
         if let Some(target) = self.targets.get(place) {
-            let copied = log.copied().unwrap_or_else(|| Copied::of(size, of.may_skip));
+            let mut copied = log.copied().unwrap_or_else(|| Copied::of(size, of.may_skip));
+            if copied.write_rate == 0 {
+                // The time is a lower bound, so it counts no estimate.
+                copied.write_rate = of.sizes.write_rate(partition).unwrap_or(0);
+            }
             let status = |id| self.facts.status(id);
             let transition =
                 Transition::new(&of.name, partition, leader, &target.replicas, self.mode, status);
@@ -212,7 +215,7 @@ impl Walk<'_> {
         self.moves.add(transition, copied, &racks, self.facts);
         self.leaders.add(transition);
         let size_on = |broker| of.sizes.replica(now, broker).map(u64::cast_signed);
-        self.copies.add(transition, copied, self.input.last_tiered, size_on);
+        self.copies.add(now, transition, copied, self.input.last_tiered, size_on);
         let chosen = copied.chosen(self.input.last_tiered).bytes;
         self.disk.add(transition, copied, chosen, self.facts, size_on);
     }
@@ -261,12 +264,7 @@ impl Walk<'_> {
         let Input { judge, exposed, groups, throttle, directory_throttle, usable, .. } = *self.input;
         let has_rules = !judge.eligibility().active_rules().is_empty();
         let is_endless = self.unfinished > 0 || self.copies.are_unknown();
-        let time = throttle.map(|rate| {
-            let rate = Some(rate.get());
-            let time: PlanTime =
-                copy_time(&self.copies.sent, CopyRates { leader: rate, follower: rate }).into();
-            PlanTime { seconds: time.seconds.filter(|_| !is_endless), ..time }
-        });
+        let time = throttle.map(|rate| PlanTime::new(&self.copies.sent, rate.get(), is_endless));
         let mut notes = Vec::new();
         if !self.in_flight.is_empty() {
             let message = format!(

@@ -1,9 +1,12 @@
-//! The lines about a plan's costs that several results have.
+//! The lines about costs and load that several results have.
 
 use alloc::format;
 
-use super::summary::OverviewLine;
-use crate::{error::count_of, value::Decimal};
+use super::{
+    summary::OverviewLine,
+    units::{duration_text, size_text},
+};
+use crate::{error::count_of, state::WriteRates, value::Decimal};
 
 impl OverviewLine {
     /// Returns the line for the copied `replicas`. `lacks_sizes` is whether `bytes` leaves some of them out.
@@ -12,6 +15,27 @@ impl OverviewLine {
             return Self::new("copies", format!("{replicas}, of unknown size"));
         }
         Self::new("copies", replicas).with_size(if lacks_sizes { ", at least " } else { ", " }, bytes)
+    }
+
+    /// Returns the line that says how much was measured.
+    pub(crate) fn measured_writes(rates: &WriteRates) -> Self {
+        let total = size_text(rates.total.into());
+        let part =
+            if rates.measured == rates.partitions { "all".into() } else { format!("{} of", rates.measured) };
+        let all = count_of("partition", rates.partitions);
+        let period = duration_text(rates.seconds.into());
+        Self::new("writes", format!("{total}/s, measured on {part} {all} for {period}"))
+    }
+
+    /// Like [`measured_writes`](Self::measured_writes), for a result that compares the load of brokers.
+    pub(crate) fn write_rates(rates: &WriteRates) -> Self {
+        let line = Self::measured_writes(rates);
+        let remark = match rates.shortcoming() {
+            Some(reason) => format!("{reason}, so size stands in for traffic"),
+            None if rates.measured == rates.partitions => "reads and CPU are not measured".into(),
+            None => "the others are estimated; reads and CPU are not measured".into(),
+        };
+        Self::new(line.label, format!("{}; {remark}", line.text))
     }
 
     /// Returns the line for removed replicas. One that moves is removed too, so only a surplus counts.

@@ -87,9 +87,11 @@ impl PlanEffect<'_> {
         Some(OverviewLine::copies(&count_of("replica", added), bytes.map(Into::into), unknown > 0))
     }
 
-    /// Returns the effect of a plan that only changes leaders. The table of brokers has their counts, but not their data.
+    /// Returns the effect of a plan that only changes leaders, or with write rates of any plan. The table of brokers has
+    /// their counts, but not their load.
     fn busiest_leader(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
-        if self.summary.partitions_with_data_move > 0 || self.summary.preferred_leader_changes == 0 {
+        let is_about_leaders = self.summary.partitions_with_data_move == 0 || self.sizes.traffic().is_some();
+        if !is_about_leaders || self.summary.preferred_leader_changes == 0 {
             return None;
         }
         let mut leadership = Leadership::new(self.judge);

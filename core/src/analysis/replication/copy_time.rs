@@ -11,10 +11,12 @@
 //!
 //! It is a lower bound: disks, networks and other traffic are not known here.
 
-use alloc::{vec, vec::Vec};
+use alloc::{collections::BTreeMap, vec::Vec};
 use serde::Serialize;
 
-use crate::{analysis::BrokerIndex, cluster::BrokerId, value::Decimal};
+use crate::{analysis::in_sync, cluster::BrokerId, state::PartitionState, value::Decimal};
+
+pub(crate) const MEGABYTE: i128 = 1_000_000;
 
 /// One replica that is copied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,11 +92,6 @@ struct Flow {
 }
 
 impl Flow {
-    fn add(&mut self, copy: &CopyMove) {
-        self.bytes += i128::from(copy.bytes);
-        self.writes += i128::from(copy.write_rate);
-    }
-
     /// Rounded up; none if it never ends.
     fn seconds(&self, rate: u64) -> Option<i128> {
         match (self.bytes, i128::from(rate) - self.writes) {
@@ -105,11 +102,73 @@ impl Flow {
     }
 }
 
-/// Both flows of a broker, as far as it has them.
-#[derive(Clone, Copy, Debug, Default)]
-struct Flows {
-    sent: Option<Flow>,
-    received: Option<Flow>,
+/// Returns the bytes per second of a leader's throttle that new writes use while it copies a partition to `adds` brokers.
+///
+/// Kafka never delays a follower that is in sync, but it counts that follower's fetches against the throttle.
+pub(crate) fn throttled_writes(now: &PartitionState, adds: usize, write_rate: u64) -> u64 {
+    write_rate.saturating_mul((in_sync(now).len().saturating_sub(1) + adds) as u64)
+}
+
+/// The copies that each broker sends and receives, with one flow per partition.
+#[derive(Debug, Default)]
+pub(crate) struct CopyLoad(BTreeMap<(BrokerId, Direction), Vec<Flow>>);
+
+impl CopyLoad {
+    /// Adds the copies of one partition.
+    pub(crate) fn add(&mut self, now: &PartitionState, copies: &[CopyMove]) {
+        let Some(first) = copies.first() else { return };
+        let bytes = copies.iter().map(|copy| i128::from(copy.bytes)).sum();
+        self.push(first.leader, Direction::Out, bytes, throttled_writes(now, copies.len(), first.write_rate));
+        for copy in copies {
+            self.push(copy.dest, Direction::In, copy.bytes.into(), copy.write_rate);
+        }
+    }
+
+    fn push(&mut self, broker: BrokerId, direction: Direction, bytes: i128, writes: u64) {
+        self.0.entry((broker, direction)).or_default().push(Flow { bytes, writes: writes.into() });
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the time if all copies start together, as they do with Kafka's tool.
+    pub(crate) fn at_once(&self, rates: CopyRates) -> CopyTime {
+        let mut per_broker = Vec::new();
+        let mut longest = Some(0);
+        for (&(broker, direction), flows) in &self.0 {
+            let Some(rate) = (if direction == Direction::Out { rates.leader } else { rates.follower }) else {
+                continue;
+            };
+            let bytes = flows.iter().map(|flow| flow.bytes).sum();
+            let seconds = Flow { bytes, writes: flows.iter().map(|flow| flow.writes).sum() }.seconds(rate);
+            per_broker.push(BrokerTime { broker, direction, seconds: seconds.map(Decimal::from) });
+            longest = longest.zip(seconds).map(|(longest, seconds)| longest.max(seconds));
+        }
+        CopyTime { per_broker, seconds: longest.map(Decimal::from) }
+    }
+
+    /// Returns the seconds if busy partitions take turns, as they do in `apply`, or `None` if one never finishes.
+    pub(crate) fn paced(&self, throttle: u64) -> Option<Decimal> {
+        let mut longest = 0;
+        for flows in self.0.values() {
+            // The bytes that pass the throttle, including those that arrive during each copy.
+            let mut passed = Flow::default();
+            for flow in flows.iter().filter(|flow| flow.bytes > 0) {
+                let left = Some(i128::from(throttle) - flow.writes).filter(|left| *left > 0)?;
+                passed.bytes += flow.bytes + (flow.bytes.saturating_mul(flow.writes) / left).min(1 << 100);
+            }
+            longest = longest.max(passed.seconds(throttle)?);
+        }
+        Some(longest.into())
+    }
+
+    /// Returns a throttle, in whole megabytes, that leaves half for copying the busiest partition. Returns `None` if no
+    /// writes are known.
+    pub(crate) fn sufficient_throttle(&self) -> Option<Decimal> {
+        let most = self.0.values().flatten().map(|flow| flow.writes).max().filter(|writes| *writes > 0)?;
+        Some(((2 * most + MEGABYTE - 1) / MEGABYTE * MEGABYTE).into())
+    }
 }
 
 /// Returns the minimum time needed for the given copies.
@@ -124,27 +183,10 @@ struct Flows {
 /// ```
 #[must_use]
 pub fn copy_time(moves: &[CopyMove], rates: CopyRates) -> CopyTime {
-    let index = BrokerIndex::new(moves.iter().flat_map(|copy| [copy.leader, copy.dest]));
-    let mut flows = vec![Flows::default(); index.ids().len()];
+    let mut load = CopyLoad::default();
     for copy in moves {
-        if let Some(of) = index.place(copy.leader).and_then(|at| flows.get_mut(at)) {
-            of.sent.get_or_insert_default().add(copy);
-        }
-        if let Some(of) = index.place(copy.dest).and_then(|at| flows.get_mut(at)) {
-            of.received.get_or_insert_default().add(copy);
-        }
+        load.push(copy.leader, Direction::Out, copy.bytes.into(), copy.write_rate);
+        load.push(copy.dest, Direction::In, copy.bytes.into(), copy.write_rate);
     }
-    let mut per_broker = Vec::new();
-    let mut longest = Some(0);
-    for (broker, flows) in index.ids().iter().zip(&flows) {
-        let directions =
-            [(Direction::Out, flows.sent, rates.leader), (Direction::In, flows.received, rates.follower)];
-        for (direction, flow, rate) in directions {
-            let (Some(flow), Some(rate)) = (flow, rate) else { continue };
-            let seconds = flow.seconds(rate);
-            per_broker.push(BrokerTime { broker: *broker, direction, seconds: seconds.map(Decimal::from) });
-            longest = longest.zip(seconds).map(|(longest, seconds)| longest.max(seconds));
-        }
-    }
-    CopyTime { per_broker, seconds: longest.map(Decimal::from) }
+    load.at_once(rates)
 }

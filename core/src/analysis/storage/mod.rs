@@ -4,6 +4,7 @@ pub(super) mod affected;
 pub(super) mod capacity;
 pub(super) mod current_use;
 mod directories;
+pub(super) mod growth;
 pub(super) mod hollow;
 pub(super) mod ledger;
 pub(super) mod pods;

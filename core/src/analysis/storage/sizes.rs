@@ -1,17 +1,31 @@
-//! The size of a partition and of its replicas.
+//! The size of a partition and of its replicas, and the load that it puts on its leader.
 
 use alloc::vec::Vec;
 
 use crate::{
     analysis::leader_of,
     cluster::BrokerId,
-    state::{Log, PartitionState, Sizes, TopicState, current_logs},
+    state::{Log, PartitionState, Sizes, TopicRates, TopicState, WriteRates, current_logs},
 };
+
+/// A write rate counts as the bytes of one day, so that the thresholds for sizes apply to it too.
+pub(crate) const DAY_SECONDS: u64 = 86_400;
 
 impl Sizes {
     /// Returns the sizes of one topic.
     pub(crate) fn of(&self, topic: &TopicState) -> TopicSizes<'_> {
-        TopicSizes { all: self, logs: self.logs_of(&topic.name) }
+        let rates = self.rates.as_ref().map(|rates| rates.of(&topic.name));
+        TopicSizes { all: self, logs: self.logs_of(&topic.name), rates }
+    }
+
+    /// Returns the write rates if brokers can be compared by them.
+    pub(crate) fn traffic(&self) -> Option<&WriteRates> {
+        self.rates.as_deref().filter(|rates| rates.shortcoming().is_none())
+    }
+
+    /// Returns the mean of [`TopicSizes::leader_load`], or `None` if leaders can only be counted.
+    pub(crate) fn mean_leader_load(&self) -> Option<u64> {
+        self.traffic().map(|rates| rates.mean() * DAY_SECONDS).or_else(|| self.mean())
     }
 }
 
@@ -20,6 +34,7 @@ impl Sizes {
 pub(crate) struct TopicSizes<'s> {
     pub(super) all: &'s Sizes,
     pub(super) logs: &'s [Log],
+    pub(crate) rates: Option<TopicRates<'s>>,
 }
 
 impl<'s> TopicSizes<'s> {
@@ -38,6 +53,21 @@ impl<'s> TopicSizes<'s> {
         let largest = complete.clone().map(|(_, log)| log.size).max();
         let size = complete.find(|(broker, _)| Some(*broker) == leader).map(|(_, log)| log.size).or(largest);
         size.map(i64::unsigned_abs)
+    }
+
+    /// Returns the write rate of a partition if it was measured.
+    pub(crate) fn write_rate(self, now: &PartitionState) -> Option<u64> {
+        self.rates?.measured(now.partition)
+    }
+
+    /// Returns the write rate of a partition or its estimate, if brokers can be compared by their rates.
+    pub(crate) fn traffic(self, now: &PartitionState) -> Option<u64> {
+        self.all.traffic().and(self.rates).map(|rates| rates.estimated(now.partition))
+    }
+
+    /// Returns the bytes that are written to a partition in a day. Without rates, its size stands in for them.
+    pub(crate) fn leader_load(self, now: &PartitionState) -> Option<u64> {
+        self.traffic(now).map(|rate| rate * DAY_SECONDS).or_else(|| self.partition(now))
     }
 
     /// Returns the size of the replica on a broker.

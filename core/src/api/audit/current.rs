@@ -59,7 +59,7 @@ impl ClusterModel<'_> {
     pub fn audit(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let mut audit = self.inspect(options)?;
         self.verify_remedies(&mut audit, options);
-        audit.summarize();
+        audit.summarize(self.write_rates());
         Ok(audit)
     }
 

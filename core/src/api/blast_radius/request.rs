@@ -22,7 +22,7 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, Group, LogDirs, Part, Quorum, Sizes},
-    value::{Note, Value},
+    value::{Note, NoteCode, Value},
 };
 
 options! {
@@ -80,7 +80,13 @@ impl ClusterModel<'_> {
         let (rules, what_if) = (cluster.rules.as_slice(), options.what_if.clone().unwrap_or_default());
         let mut found =
             blast_radius_of(current, brokers, rules, self.read_sizes(), failing, self.min_isr, &what_if);
+        for set in found.pods.iter_mut().chain(&mut found.racks) {
+            set.writes = analysis::hosted_writes(current, self.sizes(), &set.brokers);
+        }
+        let measured = self.write_rates().map(analysis::OverviewLine::write_rates);
+        found.notes.extend(measured.map(|line| Note::new(NoteCode::WritesMeasured, line.text)));
         if found.set.is_some() {
+            found.writes = analysis::hosted_writes(current, self.sizes(), &selected);
             let ids = self.groups().iter().map(|group| &group.id).chain(&options.group_ids);
             let (ids, quorum) = (ids.map(String::as_str).collect(), self.details.quorum.as_ref());
             let reach = |judge: &Judge<'_>| {

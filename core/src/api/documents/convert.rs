@@ -23,7 +23,7 @@ use crate::{
     spelling::Name,
     state::{
         BrokerList, BrokerThrottle, Configs, DiskCapacity, Group, LogDirs, Origin, Plan, Quorum, Settings,
-        Snapshot, TopicFilter, TopicState, Unknown,
+        Snapshot, TopicFilter, TopicState, TopicWriteRates, Unknown,
     },
     value::{Note, NoteCode, Object, Value},
 };
@@ -305,6 +305,9 @@ struct DocumentData<'a> {
     /// Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all.
     #[serde(skip_serializing_if = "Option::is_none")]
     may_be_filtered: Option<bool>,
+    /// The write rates of the topics that were measured.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    write_rates: Option<&'a [TopicWriteRates]>,
 }
 
 impl<'a> DocumentData<'a> {
@@ -319,6 +322,7 @@ impl<'a> DocumentData<'a> {
             disks,
             throttles,
             settings,
+            write_rates,
             brokers: _,
             topics: _,
             log_dirs: _,
@@ -327,6 +331,7 @@ impl<'a> DocumentData<'a> {
         (self.settings, self.groups, self.quorum) = (settings.if_any(), groups.as_deref(), quorum.as_ref());
         self.disks = Some(disks.as_slice()).filter(|disks| !disks.is_empty());
         self.throttles = Some(throttles.as_slice()).filter(|throttles| !throttles.is_empty());
+        self.write_rates = Some(write_rates.as_slice()).filter(|rates| !rates.is_empty());
         self.unknown = Some(unknown.as_slice()).filter(|unknown| !unknown.is_empty());
     }
 }

@@ -2,7 +2,10 @@
 
 use alloc::{collections::BTreeMap, format, string::String, sync::Arc, vec::Vec};
 
-use super::{declared_pods::read_declared_pods, described_brokers::add_described_brokers};
+use super::{
+    declared_pods::read_declared_pods, described_brokers::add_described_brokers,
+    log_readings::rates_from_readings,
+};
 use crate::{
     analysis::{KafkaVersion, sizes_after},
     api::{
@@ -77,6 +80,9 @@ const FIELDS: &[Declared] = fields! {
     broker_configs: "configs",
     /// Like `podSources`, with all configs that podstripe uses. It also stands for `throttles` and `brokerConfigs`.
     described_brokers: "podSources",
+    /// Readings of one replica of each partition, from which its write rate is derived. Each is the time in
+    /// milliseconds, the start offset, the end offset and the bytes on disk.
+    log_readings: "logReadings",
 };
 
 pub(crate) const SIGNATURE: Signature =
@@ -205,6 +211,9 @@ fn add_described(facts: &mut ClusterFacts<'_>, object: &Object<'_>) -> Result<()
     let Some(state) = &mut facts.topics else { return Ok(()) };
     add_reassignments(state.to_mut(), object)?;
     let unknown = left_out(state.to_mut(), object)?;
+    if let Some(field) = object.get("logReadings")? {
+        facts.snapshot.write_rates = rates_from_readings(&field, state)?;
+    }
     facts.add_unknown(unknown);
     Ok(())
 }

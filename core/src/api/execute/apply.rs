@@ -1,6 +1,6 @@
 //! Reads the request of `applyStep`.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, sync::Arc, vec::Vec};
 
 use super::{
     inputs::{OBSERVATION, OVERRIDE, RUN, facts_from, labelled, now_from, saved_plan_from},
@@ -14,6 +14,7 @@ use crate::{
     },
     error::{Error, ErrorCode},
     execute::{ActionFailure, ApplyJournal, ApplyRequest, ApplyStep, apply_step_with_sizes},
+    formats::write_rates_from,
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
     state::ClusterFacts,
     value::{Field, Object, Value},
@@ -58,6 +59,11 @@ const INSPECTED: &[Declared] = fields! {
     accept_changes: "names",
 };
 
+const MEASURED: &[Declared] = fields! {
+    /// The `writeRates` of an earlier snapshot. With them, the throttle is checked, and busy partitions take turns.
+    write_rates: "writeRates",
+};
+
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "an applyStep request",
     groups: &[
@@ -71,6 +77,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         INSPECTED,
         parts::MARKS,
         TOPIC_OVERRIDES,
+        MEASURED,
     ],
     required: &["cluster", "now"],
 };
@@ -91,7 +98,10 @@ impl ApplyRequest {
         let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
         let throttle =
             object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
-        let (cluster, rules) = labelled(facts, object)?;
+        let (mut cluster, rules) = labelled(facts, object)?;
+        if let Some(field) = object.get("writeRates")? {
+            cluster.write_rates = write_rates_from(&field)?;
+        }
         Ok(Self {
             cluster,
             now: now_from(object)?,
@@ -124,7 +134,7 @@ pub(crate) fn step_from_value(request: &Value) -> Result<ApplyStep, Error> {
     SIGNATURE.open(request, |object| {
         let mut facts = facts_from(&object)?;
         let sizes = facts.sizes.take().unwrap_or_default();
-        apply_step_with_sizes(&ApplyRequest::read(&object, facts)?, &sizes)
+        apply_step_with_sizes(&ApplyRequest::read(&object, facts)?, Arc::unwrap_or_clone(sizes))
     })
 }
 

@@ -181,7 +181,7 @@ impl ClusterModel<'_> {
         found.notes.splice(..0, self.notes_on_change(&input.plan.rows(), &Part::ALL));
         (found.verdict, found.counts) =
             InputFindings::take(&mut found.notes, input.cluster).add_to(&mut found.findings);
-        found.summarize(options.throttle);
+        found.summarize(options.throttle, self.write_rates());
         Ok(found)
     }
 

@@ -11,7 +11,7 @@ use crate::{
     cluster::Cluster,
     error::Error,
     planning::ruled_cluster::RuledCluster,
-    state::{ClusterFacts, Part, Snapshot},
+    state::{ClusterFacts, Part, Snapshot, WriteRates},
     value::Object,
 };
 
@@ -85,10 +85,20 @@ impl<'a> ClusterModel<'a> {
             ..self
         };
         let Some(topics) = model.topics.take_if(|_| pending.changed.contains(&Part::Topics)) else {
-            return Ok(model);
+            return Ok(model.with_rates_indexed());
         };
         model.set_topics(topics);
-        Ok(model.indexed())
+        Ok(model.indexed().with_rates_indexed())
+    }
+
+    /// Puts the write rates of the current topics into the table of sizes, where reports and planners find them.
+    pub(super) fn with_rates_indexed(mut self) -> Self {
+        if !self.details.write_rates.is_empty() {
+            let rates = WriteRates::new(&self.details.write_rates, self.topics());
+            let table = self.sizes.as_mut().unwrap_or_else(|| self.rates_only.get_or_insert_default());
+            Arc::make_mut(table).rates = rates;
+        }
+        self
     }
 
     /// Sorts the names of the topics.

@@ -14,7 +14,7 @@ use crate::{
     spelling::Name,
     state::{
         ClusterState, Group, Listing, LogDirs, Marks, NO_SIZES, Origin, PROBE_TOPIC, Part, PartNotes,
-        Published, Scope, Settings, Sizes, Snapshot, TopicState, lists_unread_rule,
+        Published, Scope, Settings, Sizes, Snapshot, TopicState, WriteRates, lists_unread_rule,
     },
     value::Note,
 };
@@ -61,6 +61,8 @@ pub struct ClusterModel<'a> {
     /// The topic of a running probe, which only the search for strays sees.
     pub(super) probe_topic: Option<TopicState>,
     pub(super) sizes: Option<Arc<Sizes>>,
+    /// The table that holds the write rates if no size is known.
+    pub(super) rates_only: Option<Arc<Sizes>>,
     /// The sums of the brokers, topics and sizes, once a call has needed them. Reset it when any of those changes.
     pub(super) totals: Arc<OnceBox<Totals>>,
     pub(crate) listing: Option<Arc<Listing>>,
@@ -84,6 +86,7 @@ impl Default for ClusterModel<'_> {
             by_name: Arc::default(),
             probe_topic: None,
             sizes: None,
+            rates_only: None,
             totals: Arc::default(),
             listing: None,
             details: Arc::default(),
@@ -223,6 +226,7 @@ impl<'a> ClusterModel<'a> {
             by_name: self.by_name.clone(),
             probe_topic: self.probe_topic.clone(),
             sizes: self.sizes.clone(),
+            rates_only: self.rates_only.clone(),
             totals: Arc::default(),
             listing: self.listing.clone(),
             details: self.details.clone(),
@@ -310,12 +314,17 @@ impl<'a> ClusterModel<'a> {
 
     /// Returns the replica sizes. They are empty, not `None`, if the input is a snapshot without any.
     pub(crate) fn sizes(&self) -> Option<&Sizes> {
-        self.read_sizes().or(self.scope.explicit_sizes.map(|_| &NO_SIZES))
+        self.read_sizes().or(self.rates_only.as_deref()).or(self.scope.explicit_sizes.map(|_| &NO_SIZES))
     }
 
     /// Returns the replica sizes if they were read from the cluster.
     pub(crate) fn read_sizes(&self) -> Option<&Sizes> {
         self.sizes.as_deref()
+    }
+
+    /// Returns the write rates, if any partition has one.
+    pub(crate) fn write_rates(&self) -> Option<&WriteRates> {
+        self.sizes()?.rates.as_deref()
     }
 
     /// Returns the load of each broker. Only the first call walks the partitions.

@@ -40,7 +40,8 @@ impl ClusterModel<'_> {
     /// Returns the cluster as it is once a plan has completed. Partitions that only the plan names are added.
     ///
     /// The plan's new replicas are in sync, unless their broker is down, and its leaders are unknown. A replica that lags and
-    /// stays keeps lagging, and an unknown ISR stays unknown. Sizes and free space move with the replicas. If the topics were
+    /// stays keeps lagging, and an unknown ISR stays unknown. Sizes and free space move with the replicas, and write
+    /// rates stay. If the topics were
     /// unknown, they become a partial list. A change that has errors adds the note `CHANGE_REJECTED`.
     ///
     /// # Errors
@@ -69,7 +70,8 @@ impl ClusterModel<'_> {
             plan.to_mut().entries.retain(|entry| !refused.contains(&entry.topic));
         }
         let (rows, mut model) = (plan.rows(), self.projected(&plan, placed));
-        if let Some(totals) = self.totals.get() {
+        // New partitions can leave too few measured, which changes the unit of the totals.
+        if let Some(totals) = self.totals.get().filter(|_| self.write_rates().is_none()) {
             let mut totals = totals.clone();
             for name in rows.iter().map(|row| row.topic).collect::<BTreeSet<_>>() {
                 totals.add_topic(name, self.topic(name), self.sizes().unwrap_or(&NO_SIZES), -1);
@@ -146,7 +148,7 @@ impl ClusterModel<'_> {
                 format_args!("this cluster comes from a listing that looks filtered; {LIST_ALL_TOPICS}");
             model.notes.of(Part::Topics).push(Note::new(NoteCode::TopicsFiltered, message));
         }
-        model.indexed()
+        model.indexed().with_rates_indexed()
     }
 
     /// Returns the cluster with the pods, rule and exemptions of a choice of [`recommend`](Self::recommend). No replica
@@ -210,7 +212,14 @@ impl ClusterModel<'_> {
     pub(crate) fn for_topics(&self, state: ClusterState) -> ClusterModel<'static> {
         let details = Arc::new(Snapshot { unknown: self.details.unknown.clone(), ..Snapshot::default() });
         let model = self.with_topics(Some(Cow::Owned(state)));
-        ClusterModel { by_name: Arc::default(), sizes: None, listing: None, details, ..model }
+        ClusterModel {
+            by_name: Arc::default(),
+            sizes: None,
+            rates_only: None,
+            listing: None,
+            details,
+            ..model
+        }
     }
 }
 

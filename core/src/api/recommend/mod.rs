@@ -86,7 +86,7 @@ impl ClusterModel<'_> {
     /// that is down, retiring or also excluded; `BROKER_ID_NOT_REGISTERED` for an unknown broker.
     pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
         let mut found = self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)?;
-        found.summarize();
+        found.summarize(self.write_rates());
         Ok(found)
     }
 

@@ -10,7 +10,7 @@ use core::cmp::Reverse;
 
 use crate::{
     analysis::{
-        BrokerDisk, CurrentUse, Finding, FindingCode, Ledger, Overview, Severity, Share,
+        BrokerDisk, CurrentUse, Finding, FindingCode, Ledger, Overview, Severity, Share, hosted_writes,
         impact::{BrokersReach, Impact},
         with_members,
     },
@@ -80,13 +80,16 @@ impl ClusterModel<'_> {
         if failure.is_none() && has_partitions {
             model.agree_with_audit(&planned, max_disk_percent, &mut findings)?;
         }
+        let writes_before = hosted_writes(current, self.sizes(), members);
+        let writes_after =
+            writes_before.and_then(|_| hosted_writes(&current.after(&planned.plan), self.sizes(), members));
         let choice = RecommendedChoice {
             tradeoff: Tradeoff::EvenLoad,
             interval,
             pod_brokers: members.to_vec(),
             pod_racks: racks_of(&model.cluster.cluster, |broker| members.binary_search(&broker.id).is_ok()),
-            before: exposure_of(exposure.before),
-            after: exposure_of(exposure.after),
+            before: exposure_of(exposure.before, writes_before),
+            after: exposure_of(exposure.after, writes_after),
             replicas_moved: moves.replica_adds,
             bytes_moved: if moves.replica_adds == 0 { Some(Decimal::default()) } else { bytes.full_local },
             sizes_unknown: bytes.unknown.len() as u64,
@@ -173,13 +176,14 @@ impl ClusterModel<'_> {
     }
 }
 
-fn exposure_of(reach: BrokersReach) -> PodExposure {
+fn exposure_of(reach: BrokersReach, writes: Option<Share>) -> PodExposure {
     let with_data = reach.bytes.filter(|bytes| bytes.total.get() > 0);
     PodExposure {
         partitions: Share { part: reach.any_replica, whole: reach.partitions },
         bytes: reach.bytes.map(|bytes| bytes.any_replica),
         bytes_percent: with_data.map(|it| Share::of_wide(it.any_replica.get(), it.total.get()).percent()),
         offline: reach.offline,
+        writes,
     }
 }
 

@@ -16,6 +16,7 @@ use super::{
     result::ApplyStep,
     survey::{survey, topic_of},
     throttles::unreadable,
+    writes::check_throttle,
 };
 use crate::{
     analysis::{
@@ -112,6 +113,7 @@ fn validate(
         Compared::Found(mut found) => findings.append(&mut found),
     }
     findings.extend(remaining.finding());
+    findings.extend(check_throttle(&run, observed, Severity::Error));
     let (new, moved): (Vec<&Target>, Vec<&Target>) =
         open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
     let rows: Vec<Row<'_>> = moved.iter().map(|target| target.row()).collect();

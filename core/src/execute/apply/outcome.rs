@@ -9,12 +9,10 @@ use super::{
     result::{ApplyProgress, ApplyStep},
     survey::{Position, Tracked},
     window::{Link, links},
+    writes::copies_of,
 };
 use crate::{
-    analysis::{
-        BrokerStatus, CopyMove, CopyRates, Finding, FindingCode, Severity, Sizes, copy_time, leader_of,
-        with_replicas,
-    },
+    analysis::{BrokerStatus, CopyLoad, Finding, FindingCode, Severity, Sizes, with_replicas},
     error::{count_of, named},
     execute::{StepStatus, observed::Observed},
     state::{Fact, missing},
@@ -30,35 +28,28 @@ pub(super) fn progress(
 ) -> ApplyProgress {
     let mut shares: BTreeMap<Link, u64> = BTreeMap::new();
     let count = |position| moves.iter().filter(|tracked| tracked.position == position).count() as u64;
-    let (mut copies, mut is_known) = (Vec::new(), true);
+    let (mut load, mut bytes_left, mut is_known) = (CopyLoad::default(), 0, true);
     for tracked in moves.iter().filter(|it| matches!(it.position, Position::Pending | Position::Running)) {
         let Some((topic, now)) = tracked.current else { continue };
         let sizes = sizes.of(topic);
         let (added, size) = (missing(&tracked.entry.to, &tracked.entry.from), sizes.partition(now));
         links(now, &added)
             .for_each(|(link, count)| *shares.entry(link).or_default() += count * pace.cost(size));
-        for dest in added {
-            is_known &= size.is_some();
-            let bytes = size.unwrap_or(0).saturating_sub(sizes.replica(now, dest).unwrap_or(0));
-            copies.push(CopyMove {
-                leader: leader_of(now, &now.replicas).unwrap_or(dest),
-                dest,
-                bytes,
-                write_rate: 0,
-            });
-        }
+        let copies = copies_of(now, &added, sizes);
+        is_known &= size.is_some() || copies.is_empty();
+        bytes_left += copies.iter().map(|copy| i128::from(copy.bytes)).sum::<i128>();
+        load.add(now, &copies);
     }
-    let seconds = |rate| copy_time(&copies, CopyRates { leader: Some(rate), follower: Some(rate) }).seconds;
     let rounds = pace.seconds(shares.into_values().max().unwrap_or(0));
     ApplyProgress {
         partitions: moves.len() as u64,
         done: count(Position::Done),
         moving: count(Position::Running),
         bytes: None,
-        bytes_left: is_known.then(|| copies.iter().map(|copy| i128::from(copy.bytes)).sum::<i128>().into()),
+        bytes_left: is_known.then(|| bytes_left.into()),
         seconds_left: throttle
             .filter(|_| is_known)
-            .and_then(seconds)
+            .and_then(|throttle| load.paced(throttle))
             .map(|seconds| seconds.max(rounds.into())),
         ..ApplyProgress::default()
     }

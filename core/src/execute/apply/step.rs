@@ -19,12 +19,13 @@ use super::{
     throttles::Throttled,
     transitions::{Intent, interrupted},
     work::Work,
+    writes::check_throttle,
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity, Sizes},
     error::{Error, ErrorCode, count_of},
     execute::{SavedPlan, StepStatus, inspection::successors::Compared, observed::Observed},
-    state::Fact,
+    state::{Fact, WriteRates},
 };
 
 /// Returns the next actions for applying a plan, or the reason to wait or stop.
@@ -35,14 +36,15 @@ use crate::{
 /// Returns `INVALID_REQUEST` if there is neither a plan nor a journal, or if the snapshot has no brokers or no ISR;
 /// `CONFLICTING_POD_RULES`.
 pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
-    apply_step_with_sizes(request, &Sizes::new(request.cluster.log_dirs.as_ref()))
+    apply_step_with_sizes(request, Sizes::new(request.cluster.log_dirs.as_ref()))
 }
 
 /// Like [`apply_step`], with these sizes in place of the snapshot's.
-pub(crate) fn apply_step_with_sizes(request: &ApplyRequest, sizes: &Sizes) -> Result<ApplyStep, Error> {
+pub(crate) fn apply_step_with_sizes(request: &ApplyRequest, mut sizes: Sizes) -> Result<ApplyStep, Error> {
     let cluster = request.cluster.without_probe_topic();
     let mut observed = Observed::new(&cluster, &request.topic_overrides)?;
-    observed.sizes = sizes;
+    sizes.rates = WriteRates::new(&cluster.write_rates, cluster.topics.as_ref());
+    observed.sizes = &sizes;
     if request.max_disk_percent.is_some()
         && request.journal.as_ref().is_none_or(|journal| journal.0.max_disk_percent.is_none())
         && request.cluster.disks.is_empty()
@@ -104,6 +106,10 @@ fn resume(request: &ApplyRequest, observed: &Observed<'_>, run: &Run) -> Result<
         );
     }
     let mut step = advance(request, observed, run.clone());
+    if let Some(ApplyJournal(run)) = step.journal.as_ref().filter(|it| it.0.phase == Phase::Moving) {
+        // Its moves are in progress, so a rejection would only leave them unwatched.
+        findings.extend(check_throttle(run, observed, Severity::Warning));
+    }
     if findings.is_empty() {
         return Ok(step);
     }

@@ -17,6 +17,7 @@ use super::{
     pace::Pace,
     survey::{Position, Tracked, can_finish},
     throttles::{MAX_LIST_BYTES, SIDES, entries, unreadable},
+    writes::ThrottleUse,
 };
 use crate::{
     analysis::{Feasibility, Ledger, Transfer, blocked_writes, leader_of, min_isr, shortfall},
@@ -75,6 +76,7 @@ impl Window<'_, '_> {
             started.actions = creations(moves);
         }
         let mut used: BTreeMap<Link, u64> = BTreeMap::new();
+        let mut writes = ThrottleUse::default();
         // The brokers whose copy of an offline partition will resume, and take an unknown amount of space.
         let mut uncertain = BTreeSet::new();
         for (topic, now) in self.observed.partitions() {
@@ -83,7 +85,9 @@ impl Window<'_, '_> {
                 uncertain.extend(&now.adding);
             }
             if !now.adding.is_empty() && can_finish(self.observed, now) {
-                let cost = self.pace.cost(self.observed.sizes.of(topic).partition(now));
+                let sizes = self.observed.sizes.of(topic);
+                writes.add(ThrottleUse::of(now, &now.adding, sizes));
+                let cost = self.pace.cost(sizes.partition(now));
                 links(now, &now.adding)
                     .for_each(|(link, count)| *used.entry(link).or_default() += count * cost);
             }
@@ -94,7 +98,9 @@ impl Window<'_, '_> {
             let is_free = |(link, count): (Link, u64)| {
                 used.get(&link).is_none_or(|used| used + count * cost <= self.pace.capacity())
             };
-            if started.actions.len() >= MAX_ACTIONS || !links(now, &transfer.adds).all(is_free) {
+            let own_writes = ThrottleUse::of(now, &transfer.adds, self.observed.sizes.of(topic));
+            let is_busy = self.run.throttle.is_some_and(|throttle| !writes.has_room(&own_writes, throttle));
+            if started.actions.len() >= MAX_ACTIONS || is_busy || !links(now, &transfer.adds).all(is_free) {
                 started.is_queued = true;
                 continue;
             }
@@ -111,6 +117,7 @@ impl Window<'_, '_> {
             }
             links(now, &transfer.adds)
                 .for_each(|(link, count)| *used.entry(link).or_default() += count * cost);
+            writes.add(own_writes);
             self.ledger.start(&transfer);
             tracked.entry.advance(Mark::Submitted);
             tracked.position = Position::Running;

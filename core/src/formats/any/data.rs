@@ -17,7 +17,7 @@ use crate::{
         records::{
             add_configs, client_configs_from, described_quorum_from, disks_from, groups_from, log_dirs_from,
             note_broker_fields, parsed_log_dirs_from, plan_from, quorum_from, settings_from, state_from,
-            throttles_from,
+            throttles_from, write_rates_from,
         },
         text::Format,
         tool_brokers::tool_brokers_from,
@@ -305,6 +305,7 @@ fn add_parsed(object: &Object<'_>, field: &Field<'_>, input: &mut Input) -> Resu
     snapshot.quorum = object.get("quorum")?.as_ref().map(quorum_from).transpose()?;
     snapshot.disks = object.get("disks")?.as_ref().map_or(Ok(Vec::new()), disks_from)?;
     snapshot.throttles = object.get("throttles")?.as_ref().map_or(Ok(Vec::new()), throttles_from)?;
+    snapshot.write_rates = object.get("writeRates")?.as_ref().map_or(Ok(Vec::new()), write_rates_from)?;
     snapshot.unknown = object.get("unknown")?.as_ref().map_or(Ok(Vec::new()), unknown_from)?;
     if let Some(configs) = object.get("configs")? {
         add_configs(facts, client_configs_from(&configs)?);

@@ -15,7 +15,8 @@
 //! Version 2 adds `quorum`, `disks` and `throttles`, and always lists the stopped brokers that hold replicas. A snapshot
 //! without these three parts is written as version 1, so that older releases can read it.
 //!
-//! Version 3 adds `settings` and `source`, and is likewise written only with one of them.
+//! Version 3 adds `settings` and `source`, and is likewise written only with one of them. Version 4 adds retiring and
+//! demoted brokers to the settings, and version 5 adds `writeRates`.
 
 use alloc::{format, string::String, sync::Arc, vec::Vec};
 
@@ -26,7 +27,10 @@ use super::{
 use crate::{
     error::{Error, ErrorCode, listed},
     formats::{
-        records::{brokers_from, disks_from, groups_from, quorum_from, settings_from, throttles_from},
+        records::{
+            brokers_from, disks_from, groups_from, quorum_from, settings_from, throttles_from,
+            write_rates_from,
+        },
         text::{Format, refused, state_notes},
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
@@ -64,6 +68,7 @@ pub(super) fn read_snapshot(source: &str, text: &str) -> Result<ClusterFacts<'st
         quorum: parts.part("quorum", quorum_from)?,
         disks: parts.part("disks", disks_from)?.unwrap_or_default(),
         throttles: parts.part("throttles", throttles_from)?.unwrap_or_default(),
+        write_rates: parts.part("writeRates", write_rates_from)?.unwrap_or_default(),
         settings: parts.part("settings", settings_from)?.unwrap_or_default(),
         topics: parts.topics(notes.of(Part::Topics))?,
         unknown: parts.part("unknown", unknown_from)?.unwrap_or_default(),

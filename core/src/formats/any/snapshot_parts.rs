@@ -16,7 +16,7 @@ use crate::{
 };
 
 pub(super) const VERSION: &str = "podstripeSnapshot";
-const KNOWN: [&str; 13] = [
+const KNOWN: [&str; 14] = [
     VERSION,
     "clusterId",
     "kafkaVersion",
@@ -30,6 +30,7 @@ const KNOWN: [&str; 13] = [
     "throttles",
     "settings",
     "source",
+    "writeRates",
 ];
 
 /// A snapshot whose small parts are still text.
@@ -74,8 +75,8 @@ impl<'t> SnapshotParts<'t> {
             }
         }
         match self.version() {
-            "1" | "2" | "3" | "4" => Ok(self),
-            other => error(VERSION, format_args!("expected version 1, 2, 3 or 4, got {other}"), &other),
+            "1" | "2" | "3" | "4" | "5" => Ok(self),
+            other => error(VERSION, format_args!("expected version 1, 2, 3, 4 or 5, got {other}"), &other),
         }
     }
 

@@ -7,7 +7,7 @@ use crate::{
     formats::records::ToolLogDirs,
     state::{
         BrokerList, BrokerThrottle, ClusterFacts, ClusterState, DiskCapacity, Group, Origin, Part, Quorum,
-        Settings, Sizes, Snapshot, Source, TopicState, Unknown, lists_unread_rule,
+        Settings, Sizes, Snapshot, Source, TopicState, TopicWriteRates, Unknown, lists_unread_rule,
     },
 };
 
@@ -16,8 +16,8 @@ use crate::{
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Snapshot", rename_all = "camelCase")]
 pub(crate) struct SnapshotData<'a> {
-    /// The format version: 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1.
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = [1, 2, 3, 4])))]
+    /// The format version: 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = [1, 2, 3, 4, 5])))]
     podstripe_snapshot: u8,
     /// The cluster id.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -49,6 +49,9 @@ pub(crate) struct SnapshotData<'a> {
     /// The replication throttles of the brokers whose configs were read.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     throttles: &'a [BrokerThrottle],
+    /// The write rates of the topics that were measured.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    write_rates: &'a [TopicWriteRates],
     /// The facts that could not be read, with the reasons.
     unknown: &'a [Unknown],
     /// The kinds of input that the cluster was loaded from, and the notes about them. Only podstripe writes and reads it.
@@ -121,9 +124,11 @@ fn write(
     sizes: Option<&Sizes>,
     source: Option<&Source>,
 ) -> String {
-    let Snapshot { quorum, disks, throttles, unknown, .. } = snapshot;
+    let Snapshot { quorum, disks, throttles, write_rates, unknown, .. } = snapshot;
     let settings = snapshot.settings.if_any();
-    let version = if settings.is_some_and(|it| !it.retiring.is_empty() || !it.marks().demoted.is_empty()) {
+    let version = if !write_rates.is_empty() {
+        5
+    } else if settings.is_some_and(|it| !it.retiring.is_empty() || !it.marks().demoted.is_empty()) {
         4
     } else if settings.is_some() || source.is_some() {
         3
@@ -145,6 +150,7 @@ fn write(
         quorum: quorum.as_ref(),
         disks,
         throttles,
+        write_rates,
         unknown,
     };
     // `to_json` would add the numeric fields of results, which are not part of the format.

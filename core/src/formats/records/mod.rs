@@ -54,6 +54,7 @@ pub(super) use members::id_in_key;
 pub(crate) use new_configs::{add_new_config, new_configs_from};
 pub(crate) use operations::{
     capacities_from, described_quorum_from, disks_from, quorum_from, rate_from, throttles_from,
+    write_rates_from,
 };
 pub(super) use parsed_log_dirs::parsed_log_dirs_from;
 pub(crate) use placed_details::{details_from, is_placement, placement_details_from};

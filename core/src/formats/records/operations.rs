@@ -1,12 +1,13 @@
-//! Reads the quorum, disk capacities and throttles of a snapshot.
+//! Reads the quorum, disk capacities, throttles and write rates of a snapshot.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeSet, vec::Vec};
 
+use super::topic_name;
 use crate::{
-    error::Error,
-    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_VALUES},
+    error::{Error, ErrorCode},
+    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TOPICS, MAX_VALUES},
     sorting::OrderBy as _,
-    state::{BrokerThrottle, DiskCapacity, Quorum},
+    state::{BrokerThrottle, DiskCapacity, Quorum, TopicWriteRates},
     value::{Decimal, Field, Value},
 };
 
@@ -77,6 +78,35 @@ pub(crate) fn throttles_from(field: &Field<'_>) -> Result<Vec<BrokerThrottle>, E
     }
     throttles.order_by_key(|throttle| throttle.broker);
     Ok(throttles)
+}
+
+/// Reads `[{topic, seconds, bytesPerSecond}]`.
+pub(crate) fn write_rates_from(field: &Field<'_>) -> Result<Vec<TopicWriteRates>, Error> {
+    let mut topics = Vec::new();
+    let mut names = BTreeSet::new();
+    for entry in field.list("topics", MAX_TOPICS)? {
+        let entry = entry.object("a topic's write rates", &["topic", "seconds", "bytesPerSecond"])?;
+        let name = entry.required("topic", "the topic's name")?;
+        let topic = topic_name(&name)?;
+        if !names.insert(topic) {
+            return Err(name.error(ErrorCode::InvalidRequest, format_args!("topic {topic} is given twice")));
+        }
+        let seconds = entry.optional_number("seconds", i32::MAX, ErrorCode::InvalidRequest)?;
+        let seconds = seconds.ok_or_else(|| entry.missing("seconds", "the length of the measurement"))?;
+        let mut rates = Vec::new();
+        for rate in entry
+            .required("bytesPerSecond", "a rate for each partition")?
+            .list("rates", MAX_VALUES as usize)?
+        {
+            let most = TopicWriteRates::MAX_RATE.cast_signed();
+            rates.push(match rate.value() {
+                Value::Null => None,
+                _ => Some(rate.integer(0, most, ErrorCode::InvalidRequest)?.unsigned_abs()),
+            });
+        }
+        topics.push(TopicWriteRates::new(topic, seconds, rates));
+    }
+    Ok(topics)
 }
 
 /// Reads a throttle. Kafka's default means that there is none.

@@ -9,6 +9,7 @@ use crate::{
         ratio_text,
     },
     error::{count_of, listed, plural},
+    state::WriteRates,
     value::brief,
 };
 
@@ -17,7 +18,7 @@ const UNEVEN_RACKS: i128 = 1100;
 
 impl Recommendation {
     /// Writes the overviews, once the findings are complete.
-    pub(crate) fn summarize(&mut self) {
+    pub(crate) fn summarize(&mut self, rates: Option<&WriteRates>) {
         let mut not_checked = self.not_checked.clone();
         if self.findings.iter().any(|it| it.code == FindingCode::QuorumUnknown) {
             not_checked.retain(|check| *check != NotChecked::QUORUM);
@@ -42,8 +43,9 @@ impl Recommendation {
                 choice.interval
             );
             let problems = Problems { findings: &findings, causes: &[] };
-            choice.overview =
-                Overview::new(headline, choice.lines(&self.exempt), not_checked.clone(), problems);
+            let mut lines = choice.lines(&self.exempt);
+            lines.extend(rates.map(OverviewLine::write_rates));
+            choice.overview = Overview::new(headline, lines, not_checked.clone(), problems);
         }
         self.overview = if let Some(best) = self.choices.first() {
             best.overview.clone()
@@ -102,6 +104,10 @@ impl RecommendedChoice {
         let mut lines = Vec::from([OverviewLine::new("exposure", partitions)]);
         if let Some((now, then)) = before.bytes_percent.as_ref().zip(after.bytes_percent.as_ref()) {
             lines.push(OverviewLine::new("exposed data", format!("{now}%{}", change(format!("{then}%")))));
+        }
+        if let Some((now, then)) = before.writes.zip(after.writes) {
+            let text = format!("{}%{}", now.percent(), change(format!("{}%", then.percent())));
+            lines.push(OverviewLine::new("exposed writes", text));
         }
         let reason =
             if after.offline > before.offline { ", because it holds all their replicas" } else { "" };

@@ -197,6 +197,9 @@ pub struct PodExposure {
     pub bytes_percent: Option<String>,
     /// Number of partitions that go offline if the whole pod fails.
     pub offline: u64,
+    /// The bytes per second written to the partitions in the pod, as a share of all writes. Needs write rates.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub writes: Option<Share>,
 }
 
 /// The broker whose disk is fullest.

@@ -9,7 +9,7 @@ use super::{
     schedule::{Group, Job, Schedule},
 };
 use crate::{
-    analysis::{CopyMove, CopyRates, DiskLimits, Judge, Ledger, Sizes, Transfer, copy_time, leader_of},
+    analysis::{CopyLoad, CopyMove, CopyRates, DiskLimits, Judge, Ledger, Sizes, Transfer, leader_of},
     error::{Error, listed},
     reassign::{
         rollback::{current_of, way_back},
@@ -34,7 +34,7 @@ pub struct Batch {
     pub replicas_added: u64,
     /// Bytes to copy, or `None` if a size is unknown.
     pub bytes: Option<Decimal>,
-    /// The minimum copy time in seconds, or `None` without a throttle or sizes.
+    /// The minimum copy time in seconds, or `None` without a throttle or sizes, or if it never finishes.
     pub seconds: Option<Decimal>,
 }
 
@@ -125,30 +125,37 @@ impl Splitter<'_> {
             let message = "some partitions move out of the requested order, because they free disk space that others need";
             notes.push(Note::new(NoteCode::OrderChanged, message));
         }
-        Ok((groups.into_iter().map(|group| batch(group, &entries, limits.throttle)).collect(), notes, ledger))
+        let batches: Vec<_> =
+            groups.into_iter().map(|group| batch(group, &entries, sizes, limits.throttle)).collect();
+        let endless = batches.iter().filter(|it| it.bytes.is_some() && it.seconds.is_none()).count();
+        if endless > 0 && limits.throttle.is_some() {
+            let message = format!(
+                "{endless} of the batches would never finish, because new writes use the whole throttle; raise it, or \
+                 allow fewer moves per broker"
+            );
+            notes.push(Note::new(NoteCode::ThrottleTooLow, message));
+        }
+        Ok((batches, notes, ledger))
     }
 }
 
-fn batch(mut group: Group<'_>, entries: &[Entry<'_>], throttle: Option<u64>) -> Batch {
+fn batch(mut group: Group<'_>, entries: &[Entry<'_>], sizes: &Sizes, throttle: Option<u64>) -> Batch {
     group.jobs.order_by_key(|job| job.entry);
     let entries = group.jobs.iter().filter_map(|job| entries.get(job.entry));
     let is_known = !group.jobs.iter().any(|job| job.is_unknown());
-    let mut moves = Vec::new();
-    for Job { sender, transfer, .. } in &group.jobs {
+    let mut load = CopyLoad::default();
+    for (Job { sender, transfer, .. }, (_, (topic, now))) in group.jobs.iter().zip(entries.clone()) {
         let bytes = transfer.size.unwrap_or(0);
-        moves.extend(transfer.adds.iter().map(|&dest| CopyMove {
-            leader: sender.unwrap_or(dest),
-            dest,
-            bytes,
-            write_rate: 0,
-        }));
+        let write_rate = sizes.of(topic).write_rate(now).unwrap_or(0);
+        let copy = |&dest| CopyMove { leader: sender.unwrap_or(dest), dest, bytes, write_rate };
+        load.add(now, &transfer.adds.iter().map(copy).collect::<Vec<_>>());
     }
     let rates = CopyRates { leader: throttle, follower: throttle };
     Batch {
         plan: Plan { entries: entries.clone().map(|(entry, _)| (*entry).clone()).collect() },
         rollback: Plan { entries: entries.map(|(_, (topic, now))| way_back(topic, now)).collect() },
-        replicas_added: moves.len() as u64,
+        replicas_added: group.jobs.iter().map(|job| job.transfer.adds.len() as u64).sum(),
         bytes: is_known.then(|| group.bytes.into()),
-        seconds: throttle.filter(|_| is_known).and_then(|_| copy_time(&moves, rates).seconds),
+        seconds: throttle.filter(|_| is_known).and_then(|_| load.at_once(rates).seconds),
     }
 }

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerLoad, Judge, Led, Ledger, Sizes, Totals,
+        BrokerLoad, DAY_SECONDS, Judge, Led, Ledger, Sizes, Totals,
         fair_share::{Disk, Holding, Shares, tolerance::small_replica},
         without_directory,
     },
@@ -60,6 +60,15 @@ pub(super) struct ClusterLoad<'j> {
     padding: i128,
 }
 
+/// The bytes that are written to a partition in a day.
+#[derive(Clone, Copy)]
+struct Traffic {
+    /// The estimate for a new partition of the topic.
+    own: i128,
+    /// The mean of the cluster.
+    typical: i128,
+}
+
 /// A topic while it is placed.
 pub(super) struct Placing {
     /// The topic's own load. Only its counts are used.
@@ -69,6 +78,8 @@ pub(super) struct Placing {
     pub(super) stated: Option<u64>,
     /// The stated size, or else the mean of the topic's replicas.
     pub(super) size: Option<i128>,
+    /// Set if leaders are compared by write rates.
+    traffic: Option<Traffic>,
     /// The racks to keep it out of, in the eligible set that is being placed.
     pub(super) avoided_racks: Vec<u32>,
     pub(super) dice: Dice,
@@ -122,6 +133,10 @@ impl<'j> ClusterLoad<'j> {
             factor: topic.replication_factor.unsigned_abs().into(),
             stated: topic.bytes,
             size,
+            traffic: sizes.traffic().map(|rates| Traffic {
+                own: (rates.of(topic.name).fallback * DAY_SECONDS).into(),
+                typical: (rates.mean() * DAY_SECONDS).into(),
+            }),
             avoided_racks: Vec::new(),
             dice,
         }
@@ -188,6 +203,9 @@ impl<'j> ClusterLoad<'j> {
     /// This is the growth of the squared count and the squared bytes, each relative to a typical partition. So the count
     /// decides for a small partition, and the bytes for a large one.
     pub(super) fn leading_cost(&self, led: Led, topic: &Placing) -> i128 {
+        if let Some(Traffic { own, typical }) = topic.traffic {
+            return i128::from(led.count) * LEADER + led.bytes * (own * LEADER / typical) / typical;
+        }
         let typical = (self.typical + self.padding).max(1);
         let bytes = led.bytes + self.typical * i128::from(led.empty) + self.padding * i128::from(led.count);
         let own =
@@ -200,6 +218,7 @@ impl<'j> ClusterLoad<'j> {
 impl Placing {
     /// Returns one of its new partitions as load.
     pub(super) fn partition(&self) -> Led {
-        Led { count: 1, empty: self.size.is_none().into(), bytes: self.size.unwrap_or(0) }
+        let bytes = self.traffic.map(|traffic| traffic.own).or(self.size);
+        Led { count: 1, empty: bytes.is_none().into(), bytes: bytes.unwrap_or(0) }
     }
 }

@@ -17,6 +17,11 @@
 //!
 //! Which steps count as an improvement depends on neither the order of replicas nor earlier steps, so a second run
 //! finds none, whichever planner makes it.
+//!
+//! # Noise
+//! With write rates, the bytes are those written in a day, and differ in every measurement. A cautious run takes only
+//! the steps that would be improvements even if both loads were a little off. If that needs under half of the changes, most
+//! of them only follow the noise, and its result is used.
 
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
@@ -31,6 +36,8 @@ const TOLERANCE_PERCENT: i128 = 5;
 const TOLERANCE: i128 = MEAN * TOLERANCE_PERCENT / 100;
 /// A change for the sake of bytes must shift this much, or half of a mean partition if that is less.
 const SMALLEST_SHIFT: i128 = MEAN / 200;
+/// A measured load may be off by this much. A broker's sum varies less than the rates of its partitions do.
+const NOISE: i128 = MEAN * 4 / 100;
 /// The partitions on either side in size that are tried for an exchange.
 const PARTNERS: usize = 16;
 /// The replicas per partition that take part in exchanges, whose pairs are indexed.
@@ -89,13 +96,26 @@ struct Balancer<'a> {
     crowded: BTreeSet<Index>,
     /// Each pair of candidates with its partition, sorted. Empty until an exchange is tried.
     pairs: Vec<(Index, Index, Index)>,
+    /// The error that each load is assumed to have.
+    noise: i128,
 }
 
 /// With `spreads_all`, every topic is spread as evenly as possible, and not only one that is crowded.
-pub(super) fn balance(leaders: &mut Leaders, spreads_all: bool) {
-    let original: Vec<Index> = leaders.partitions.iter().map(|partition| partition.leader).collect();
+pub(super) fn balance(leaders: &mut Leaders, spreads_all: bool, ignores_noise: bool) {
     cap_sizes(leaders);
-    let mut balancer = Balancer::new(leaders);
+    let cautious = ignores_noise.then(|| leaders.clone());
+    let changes = improve(leaders, spreads_all, 0);
+    if let Some(mut cautious) = cautious.filter(|_| changes > 0)
+        && improve(&mut cautious, spreads_all, NOISE) * 2 < changes
+    {
+        *leaders = cautious;
+    }
+}
+
+/// Runs the algorithm, and returns the number of leaders that have changed.
+fn improve(leaders: &mut Leaders, spreads_all: bool, noise: i128) -> usize {
+    let original: Vec<Index> = leaders.partitions.iter().map(|partition| partition.leader).collect();
+    let mut balancer = Balancer::new(leaders, noise);
     if spreads_all {
         balancer.crowded.extend(balancer.leaders.partitions.iter().map(|partition| partition.topic));
     }
@@ -105,6 +125,7 @@ pub(super) fn balance(leaders: &mut Leaders, spreads_all: bool) {
             break;
         }
     }
+    leaders.partitions.iter().zip(original).filter(|(partition, first)| partition.leader != *first).count()
 }
 
 /// Counts a partition that exceeds the mean of its pod as a little less than that mean.
@@ -137,7 +158,7 @@ fn cap_sizes(leaders: &mut Leaders) {
 }
 
 impl<'a> Balancer<'a> {
-    fn new(leaders: &'a mut Leaders) -> Self {
+    fn new(leaders: &'a mut Leaders, noise: i128) -> Self {
         let pod_of = |broker: Index| leaders.brokers.at(broker).pod.unwrap_or(NONE);
         let share = |broker, bytes: i128| {
             let pod = leaders.pods.at(pod_of(broker));
@@ -169,7 +190,7 @@ impl<'a> Balancer<'a> {
             }
         };
         let loads = (0..index(fixed.len())).map(load).collect();
-        Self { leaders, loads, shares, topic_sizes, crowded: BTreeSet::new(), pairs: Vec::new() }
+        Self { leaders, loads, shares, topic_sizes, crowded: BTreeSet::new(), pairs: Vec::new(), noise }
     }
 
     /// Returns by how much the cost falls if bytes and leaders pass between two brokers. A trifling gain counts as none.
@@ -184,7 +205,12 @@ impl<'a> Balancer<'a> {
         let (before, after) = (both(0, 0), both(bytes, count));
         let gain = before.0 + before.1 - after.0 - after.1;
         let is_worthwhile = after.1 < before.1 || bytes >= from.smallest_shift();
-        if is_worthwhile { gain } else { gain.min(0) }
+        let survives_noise = || {
+            let error = self.noise * bytes.signum();
+            let (before, after) = (both(error, 0), both(bytes + error, count));
+            before.0 + before.1 > after.0 + after.1
+        };
+        if is_worthwhile && (self.noise == 0 || survives_noise()) { gain } else { gain.min(0) }
     }
 
     fn is_uneven(&self, from: Index, to: Index) -> bool {

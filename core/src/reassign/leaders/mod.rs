@@ -1,7 +1,7 @@
 //! The last steps of every planner. They only reorder the replicas of the changes, and so copy nothing.
 //!
 //! 1. Demoted brokers give up their leaders.
-//! 2. The preferred leaders are evened out. Size stands in for traffic, which is not known.
+//! 2. The preferred leaders are evened out, by write rates or else by sizes.
 //! 3. The successors of each leader are spread, so that its failure does not overload one other broker.
 
 mod even;
@@ -10,7 +10,10 @@ mod successors;
 
 pub(super) use even::count_range;
 
-use super::{change::Slot, planner::Planner};
+use super::{
+    change::{Change, Slot},
+    planner::Planner,
+};
 use crate::{analysis::Sizes, cluster::BrokerId, state::PlanGoal};
 
 impl Planner<'_> {
@@ -76,7 +79,9 @@ impl Planner<'_> {
     /// leader that stays.
     pub(super) fn even_leaders(&mut self, sizes: &Sizes, reorders_tiered: bool) {
         let mut leaders = self.leaders(sizes, reorders_tiered);
-        even::balance(&mut leaders, self.limits.topics.is_some());
+        // A plan that is needed anyway may follow the rates closely.
+        let ignores_noise = sizes.traffic().is_some() && !self.changes.iter().any(Change::differs);
+        even::balance(&mut leaders, self.limits.topics.is_some(), ignores_noise);
         for partition in &leaders.partitions {
             let leader = self.judge.index().ids().get(partition.leader as usize);
             if let Some((change, leader)) = self.changes.get_mut(partition.change as usize).zip(leader) {

@@ -45,6 +45,7 @@ pub(super) struct Partition {
     pub(super) candidates: (Index, Index),
 }
 
+#[derive(Clone)]
 pub(super) struct Leaders {
     pub(super) brokers: Vec<Broker>,
     pub(super) pods: Vec<Pod>,
@@ -96,7 +97,7 @@ impl Planner<'_> {
     /// Returns what each broker leads after the changes. If topics are selected, only those count.
     #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn leaders(&self, sizes: &Sizes, reorders_tiered: bool) -> Leaders {
-        let mean = sizes.mean();
+        let mean = sizes.mean_leader_load();
         let weight =
             |size: Option<u64>| mean.map_or(0, |mean| size.unwrap_or(mean).saturating_add(BASE_BYTES));
         let at = |id: BrokerId| self.fullness.index(id);
@@ -117,7 +118,7 @@ impl Planner<'_> {
         for (state, topic) in self.topics.iter().zip(0..).filter(|(it, _)| self.limits.selects(it)) {
             let sizes = sizes.of(state);
             for now in &state.partitions {
-                let size = weight(sizes.partition(now));
+                let size = weight(sizes.leader_load(now));
                 let change = changes.next_if(|(change, _)| core::ptr::eq(change.now, now));
                 let first = change.map_or_else(
                     || now.target().first().copied(),

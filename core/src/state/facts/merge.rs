@@ -272,6 +272,7 @@ impl ClusterFacts<'_> {
             disks,
             throttles,
             settings,
+            write_rates,
             brokers: _,
             topics: _,
             log_dirs: _,
@@ -293,6 +294,7 @@ impl ClusterFacts<'_> {
         choose(&mut known.cluster_id, cluster_id, rank.effect(Subject::Part(Part::Topics)));
         let effect = rank.effect(Subject::Part(Part::LogDirs));
         choose_list(&mut known.disks, disks, effect, |disk| (disk.broker, disk.log_dir.clone()));
+        choose_list(&mut known.write_rates, write_rates, effect, |rates| rates.topic.clone());
         let effect = rank.effect(Subject::Part(Part::Brokers));
         choose_list(&mut known.throttles, throttles, effect, |throttle| throttle.broker);
     }

@@ -231,7 +231,8 @@ impl ClusterFacts<'_> {
 
     /// Sorts everything that Kafka lists in no fixed order.
     pub(crate) fn sort(&mut self) {
-        let Snapshot { brokers, groups, disks, .. } = &mut self.snapshot;
+        let Snapshot { brokers, groups, disks, write_rates, .. } = &mut self.snapshot;
+        write_rates.order_by(|left, right| left.topic.cmp(&right.topic));
         brokers.as_deref_mut().unwrap_or_default().order_by_key(|broker| broker.id);
         disks.order_by(|left, right| (left.broker, &left.log_dir).cmp(&(right.broker, &right.log_dir)));
         if let Some(groups) = groups {

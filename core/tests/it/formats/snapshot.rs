@@ -177,7 +177,7 @@ fn kafkas_own_topics_keep_their_names() {
 #[test]
 fn what_is_wrong_is_named() {
     for (text, message) in [
-        (r#"{"podstripeSnapshot": 5}"#, "text.podstripeSnapshot: expected version 1, 2, 3 or 4, got 5"),
+        (r#"{"podstripeSnapshot": 6}"#, "text.podstripeSnapshot: expected version 1, 2, 3, 4 or 5, got 6"),
         (
             r#"{"podstripeSnapshot": 3, "settings": {}}"#,
             "text.settings.rules: missing; expected a list of rules",

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from ..errors import FOUND, CommandError, naming
+from ..framework.cluster import MeasureWrites
 from ..framework.options import LIMITS, argument, bytes_of, file, number, option, seconds
 from ..framework.session import AcceptLosses, IgnoreClusterRule, Session, TakeOver, changing, resumable
 from ..framework.topic_configs import TopicConfig, configs_of
@@ -87,6 +88,7 @@ def apply(
     ] = False,
     take_over: TakeOver = False,
     ignore_cluster_rule: IgnoreClusterRule = False,
+    measure_writes: MeasureWrites = None,
     session: Session,
 ) -> int:
     """Execute a plan, or create placed topics.
@@ -114,12 +116,14 @@ def apply(
     text = None if plan is None else _plan_for_cancel(plan) if cancel else read_text("", plan)
     configs = configs_of(topic_config)
     throttle, unthrottled = (None, True) if throttle == UNTHROTTLED else (throttle, False)
+    # A cancellation must not wait, even if --cancel was added to the original command.
+    period = None if cancel else measure_writes
     log = ApplyLog(session.as_json)
     names = {"journal": str(journal)} | ({} if plan is None else {"plan": name_of(plan)})
     with (
         resumable(journal, lambda: _state(log.last), lambda: not (log.last and log.last.is_creation)),
         naming(names),
-        session.connect("applyStep", published=not cancel) as (cluster, shared),
+        session.connect("applyStep", published=not cancel, measure_writes=period) as (cluster, shared),
     ):
         from ...kafka import apply as run
         from ...kafka._execute.apply import rollback_path

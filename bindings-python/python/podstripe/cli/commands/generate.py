@@ -8,7 +8,7 @@ from typing import Annotated
 
 import podstripe
 
-from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MinIsr
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MeasureWrites, MinIsr
 from ..framework.command import REPORT, AsPlan, AsText, Result, SaveFile, command
 from ..framework.groups import Without
 from ..framework.options import file, number
@@ -22,7 +22,7 @@ from ..layout.page import Page
 def generate(
     run: Run,
     *,
-    options: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
+    options: Annotated[ClusterOptions, Without(MeasureWrites, GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
     topics: TopicFilter,
     broker_ids: BrokerList = None,
     placer: PlacerOptions,

@@ -7,7 +7,7 @@ from typing import Annotated
 import podstripe
 
 from ..errors import CommandError
-from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MinIsr
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MeasureWrites, MinIsr
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
 from ..framework.marks import MarkOptions
@@ -20,7 +20,9 @@ from ..framework.topic_filter import TopicFilter
 @command(*FINDINGS)
 def preflight(
     run: Run,
-    options: Annotated[ClusterOptions, Without(GroupsFile, MarkOptions, TopicFilter, MinIsr, KafkaVersion)],
+    options: Annotated[
+        ClusterOptions, Without(MeasureWrites, GroupsFile, MarkOptions, TopicFilter, MinIsr, KafkaVersion)
+    ],
     what_if: WhatIfOptions,
     max_disk_percent: MaxDiskPercent = None,
     topic: Annotated[list[str] | None, option("--topic", "Planned topic. Can be repeated.", metavar="NAME")] = None,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile, MeasureWrites
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
 from ..framework.marks import MarkOptions
@@ -34,7 +34,8 @@ MaxExposure = Annotated[
 def rollout(
     run: Run,
     options: Annotated[
-        ClusterOptions, Without(LogDirsFile, MarkOptions, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion)
+        ClusterOptions,
+        Without(MeasureWrites, LogDirsFile, MarkOptions, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion),
     ],
     strict: Annotated[
         bool, option("--strict", "Never restart two replicas of a partition together, even if min ISR allows it.")

@@ -11,7 +11,7 @@ from ... import Cluster, PlacementError, parse
 from ..._answer import unbuilt
 from ...kafka import PARTS
 from ..errors import CommandError
-from ..framework.cluster import ClusterOptions, MinIsr, PodsFile, RacksFile, Source
+from ..framework.cluster import ClusterOptions, MeasureWrites, MinIsr, PodsFile, RacksFile, Source
 from ..framework.command import OutputFile, Result, command
 from ..framework.groups import Only, Without, flags_of, options_of
 from ..framework.marks import MarkOptions
@@ -25,7 +25,9 @@ from ..io.settings import is_typed
 def snapshot(
     run: Run,
     options: Annotated[
-        ClusterOptions, Only(Source, MarkOptions, RacksFile, PodsFile, RuleOptions, MinIsr), Without(IgnoreUnknownPod)
+        ClusterOptions,
+        Only(Source, MeasureWrites, MarkOptions, RacksFile, PodsFile, RuleOptions, MinIsr),
+        Without(IgnoreUnknownPod),
     ],
     redact: Annotated[bool, option("--redact", "Replace the names of topics, groups and log directories.")] = False,
 ) -> Result:
@@ -42,7 +44,7 @@ def snapshot(
       podstripe snapshot --snapshot cluster.json --redact -o redacted.json
     """
     source = options.source
-    text = source.read(run, PARTS)
+    text = source.read(run, PARTS, measure_writes=options.measure_writes)
     if text is None:
         raise run.missing("option --bootstrap-server or --snapshot")
     remarks = [] if source.snapshot else _gaps(text)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from ..errors import CommandError
-from ..framework.cluster import ClusterOptions, KafkaVersion, LogDirsFile, MinIsr, PodsFile
+from ..framework.cluster import ClusterOptions, KafkaVersion, LogDirsFile, MeasureWrites, MinIsr, PodsFile
 from ..framework.command import REPORT, Result, command
 from ..framework.groups import Without
 from ..framework.marks import MarkOptions
@@ -16,7 +16,9 @@ from ..framework.run import Run
 @command(*REPORT)
 def topic_hash(
     run: Run,
-    options: Annotated[ClusterOptions, Without(PodsFile, MarkOptions, LogDirsFile, RuleOptions, MinIsr, KafkaVersion)],
+    options: Annotated[
+        ClusterOptions, Without(MeasureWrites, PodsFile, MarkOptions, LogDirsFile, RuleOptions, MinIsr, KafkaVersion)
+    ],
 ) -> Result:
     """Compute Kafka's topic and group hashes.
 

@@ -7,13 +7,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
+import typer
+
 from ... import load
 from ..._reads import READS
 from ..errors import CommandError, only_one_of
 from ..io.files import is_snapshot, name_of, read_input, read_json
 from ..io.settings import is_typed
 from .marks import MarkOptions
-from .options import INPUTS, LIVE, file, number, option
+from .options import INPUTS, LIVE, duration, file, number, option
 from .rules import RuleOptions
 from .run import Run
 from .topic_filter import TopicFilter
@@ -106,6 +108,24 @@ SnapshotFile = Annotated[
 ]
 
 
+def _period(text: str) -> int:
+    if not 1 <= (seconds := duration(text)) <= 24 * 3600:
+        raise typer.BadParameter(f"expected 1s to 24h, got {text!r}")
+    return seconds
+
+
+MeasureWrites = Annotated[
+    int | None,
+    option(
+        "--measure-writes",
+        "Measure each partition's write rate for this long, such as 1m.",
+        LIVE,
+        metavar="DURATION",
+        parser=_period,
+    ),
+]
+
+
 @dataclass(frozen=True)
 class Source:
     """A live cluster or a saved snapshot."""
@@ -121,14 +141,14 @@ class Source:
         """The name in messages."""
         return name_of(self.snapshot) if self.snapshot else self.bootstrap_server or "snapshot"
 
-    def read(self, run: Run, parts: Collection[Part], *, all_configs: bool = False) -> str | Path | None:
-        """Returns a snapshot with at least these parts, or `None` if the options name no cluster."""
+    def read(self, run: Run, parts: Collection[Part], **options: Any) -> str | Path | None:
+        """Returns a snapshot with at least these parts, or `None` if no cluster is named. See `Live.read`."""
         only_one_of({"--bootstrap-server": self.bootstrap_server is not None, "--snapshot": self.snapshot is not None})
         if self.bootstrap_server is not None:
             from ..io.live import read_live
 
-            return read_live(self.bootstrap_server, self.command_config, self.timeout, parts, all_configs=all_configs)
-        for flag in ("--command-config", "--timeout"):
+            return read_live(self.bootstrap_server, self.command_config, self.timeout, parts, **options)
+        for flag in ("--command-config", "--timeout", "--measure-writes"):
             if is_typed(flag):
                 raise CommandError(f"{flag} needs --bootstrap-server")
         if self.snapshot is None:
@@ -150,6 +170,7 @@ class ClusterOptions:
     log_dirs: LogDirsFile = None
     groups: GroupsFile = None
     source: Source
+    measure_writes: MeasureWrites = None
     rules: RuleOptions
     marks: MarkOptions
     topics: TopicFilter
@@ -184,8 +205,10 @@ class ClusterOptions:
         needs, uses, extras = (READS[call][tier] if call else [] for tier in ("needs", "uses", "extras"))
         wanted = (*needs, *uses, *(extras if wants_all or is_typed("--bootstrap-server") else ()))
         missing = [part for part in wanted if files[part] is None]
-        if call and (missing or self.source.snapshot) and snapshot is None:
-            snapshot = self.source.read(run, parts_of(call), all_configs=all_configs)
+        if call and (missing or self.source.snapshot or self.measure_writes) and snapshot is None:
+            snapshot = self.source.read(
+                run, parts_of(call), all_configs=all_configs, measure_writes=self.measure_writes
+            )
         if snapshot is not None:
             run.names |= dict.fromkeys(["inputs[0]", *(FIELDS[part] for part in missing)], self.source.name)
         current = run.read("current", "--current", self.current, read_input)

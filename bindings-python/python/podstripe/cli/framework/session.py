@@ -70,7 +70,9 @@ class Session:
         return self.bootstrap_server or ""
 
     @contextmanager
-    def connect(self, call: str, *, published: bool = False) -> Iterator[tuple[Cluster, dict[str, Any]]]:
+    def connect(
+        self, call: str, *, published: bool = False, measure_writes: int | None = None
+    ) -> Iterator[tuple[Cluster, dict[str, Any]]]:
         """Reads the parts of the cluster that a call declares. Yields them, and the arguments that every driver takes.
 
         A driver reads the published rule itself, so it is read here only with `published`.
@@ -78,7 +80,7 @@ class Session:
         with connected(self.server, self.command_config, self.timeout) as live:
             run = Run()
             rules = self.cluster.rules.arguments(run)
-            snapshot = live.read(parts_of(call), published=published)
+            snapshot = live.read(parts_of(call), published=published, measure_writes=measure_writes)
             cluster = self.cluster.load(run, snapshot=snapshot, rules=rules)
             shared = {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, "brokers": cluster.brokers}
             if published and call == "applyStep":

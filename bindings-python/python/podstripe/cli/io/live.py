@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import signal
+import sys
 import time
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
@@ -16,6 +17,8 @@ from ...kafka._admin import Admin
 from ...kafka._internals import TESTED, prepare, require
 from ...kafka._reader import within
 from ..errors import CommandError, Unreachable
+from ..layout.durations import timed
+from ..layout.page import say
 from ..layout.progress import working
 
 if TYPE_CHECKING:
@@ -25,9 +28,11 @@ REST_OF_EXTRA = "cryptography javaproperties lz4 python-snappy zstandard"
 DEFAULT_SECONDS, CLOSE_SECONDS = 30, 2
 CONNECT_SECONDS, RECONNECT_SECONDS = 15, 1
 """Without --timeout, a wrong address fails early: how long to wait for it, and how long to retry it."""
+MEASURING_TIMEOUTS = 9
+"""Each reading of a measurement may take as long as --timeout allows for the whole cluster."""
 
 
-def read_live(server: str, config: Path | None, timeout: int | None, parts: Collection[str], **options: bool) -> str:
+def read_live(server: str, config: Path | None, timeout: int | None, parts: Collection[str], **options: Any) -> str:
     """Returns a snapshot with these parts. `options` are those of `Live.read`."""
     with connected(server, config, timeout) as live:
         return live.read(parts, **options)
@@ -54,7 +59,14 @@ class Live:
     seconds: int
     deadline: float
 
-    def read(self, parts: Collection[str], *, published: bool = True, all_configs: bool = False) -> str:
+    def read(
+        self,
+        parts: Collection[str],
+        *,
+        published: bool = True,
+        all_configs: bool = False,
+        measure_writes: int | None = None,
+    ) -> str:
         """Returns a snapshot with these parts, and by default with the published rule."""
         from kafka.errors import KafkaError
 
@@ -62,22 +74,34 @@ class Live:
         from ...kafka._requests import words_of
 
         stage, left = "brokers", self.deadline - time.monotonic()
+        limit = left
+        problems: list[str] = []
+        measuring = f"measuring writes for {timed(measure_writes or 0)}"
+        if measure_writes is not None:
+            limit += measure_writes + MEASURING_TIMEOUTS * self.seconds
+            if sys.stderr is None or not sys.stderr.isatty():
+                say(measuring)
         with working(f"reading {self.server}") as tell:
 
             def progress(part: str) -> None:
                 nonlocal stage
                 stage = part
-                tell(f"reading {part} of {self.server}")
+                tell(measuring if part == "writes" else f"reading {part} of {self.server}")
 
             try:
                 options: dict[str, Any] = {"progress": progress, "retry_for": 0.9 * left, "published": published}
-                options["all_configs"] = all_configs
-                return within(left, lambda: read(self.admin, parts, **options))  # type: ignore[arg-type]
+                options |= {"all_configs": all_configs, "measure_writes": measure_writes, "warn": problems.append}
+                snapshot = within(limit, lambda: read(self.admin, parts, **options))  # type: ignore[arg-type]
             except TimeoutError:
-                problem = f"still reading {stage} after {self.seconds} s; increase --timeout"
+                raise self._error(f"still reading {stage} after {self.seconds} s; increase --timeout") from None
             except (KafkaError, OSError) as error:
-                problem = f"{security_failure(error) or words_of(error)}, while reading {stage}"
-        raise CommandError(f"--bootstrap-server {self.server}: {problem}")
+                raise self._error(f"{security_failure(error) or words_of(error)}, while reading {stage}") from None
+        for problem in problems:
+            say(f"warning: {problem}")
+        return snapshot
+
+    def _error(self, problem: str) -> CommandError:
+        return CommandError(f"--bootstrap-server {self.server}: {problem}")
 
 
 @contextmanager

@@ -20,7 +20,7 @@ from ..layout.grid import Column, counted
 from ..layout.listing import ids, numbers, write_listing
 from ..layout.page import BLANK, Page, Span, Tone, printable
 from ..layout.summary import write_title
-from .sections.shares import Counted, count_cell, name_cell, share_columns, write_counts
+from .sections.shares import Counted, count_cell, name_cell, percent_cell, share_columns, write_counts
 from .sections.what_if import write_what_if
 
 IDS_SHOWN = 24
@@ -30,7 +30,7 @@ IDS_SHOWN = 24
 def write_radius(page: Page, answer: BlastRadius, isolated: Collection[str]) -> None:
     """The set first, in a sentence and in numbers; each pod and rack; other intervals and sizes; the topics."""
     if answer.set is not None and answer.radius is not None:
-        page.paragraph(_sentence(answer.set, answer.radius), Tone.TITLE)
+        page.paragraph(_sentence(answer.set, answer.radius, answer.writes), Tone.TITLE)
         if answer.indirect is not None:
             _write_indirect(page, answer.indirect)
         page.paragraph(_brokers(page, answer.set.brokers), Tone.QUIET)
@@ -61,9 +61,11 @@ def name_of_set(failing: FailingSet) -> str:
     return f"brokers {ids(failing.brokers)}" if len(failing.brokers) <= 6 else counted("broker", len(failing.brokers))
 
 
-def _sentence(failing: FailingSet, radius: Radius) -> str:
+def _sentence(failing: FailingSet, radius: Radius, writes: Share | None) -> str:
     hosted = radius.hosted
     share = f"{hosted.part} of {counted('partition', hosted.whole)} ({hosted.percent}%)"
+    if writes is not None:
+        share += f" and {writes.percent}% of the writes"
     without = "if it fails" if failing.name is not None or len(failing.brokers) == 1 else "if they fail"
     harm = f"{radius.offline.part} offline and {radius.below_min_isr.part} below min ISR {without}"
     return f"{name_of_set(failing)} can affect {share}: leader of {radius.led.part}; {harm}"
@@ -155,6 +157,7 @@ def _write_sets(page: Page, noun: str, sets: Sequence[SetRadius], isolated: Coll
             Column(noun, [name_cell(row.name, row.name in isolated) for row in rows]),
             Column("brokers", numbers(len(row.brokers) for row in rows), right=True),
             *share_columns("hosted", rows, lambda row: row.hosted, Tone.LEADER),
+            Column("writes %", [percent_cell(row.writes) for row in rows], right=True),
             *share_columns("led", rows, lambda row: row.led),
             *share_columns("offline", rows, lambda row: row.offline, Tone.BAD),
             Column("below min ISR", [count_cell(row.below_min_isr.part, Tone.BAD) for row in rows], right=True),

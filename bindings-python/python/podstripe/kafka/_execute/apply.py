@@ -16,6 +16,7 @@ from ..._calls import apply_step
 from .._admin import AdminLike
 from .._internals import addresses_of
 from .._probe.inspector import Inspector
+from .._reader import write_rates_in
 from .cluster import Cluster
 from .creation import Creation
 from .error import ExecutionError
@@ -68,6 +69,7 @@ def apply(
 
     A plan that only creates partitions writes no journal and takes no lease, and is resumed by applying it again. It
     starts from `snapshot`, if you have just read the brokers, topics, log directories and the published rule.
+    If that snapshot has write rates, the throttle is checked against them, and busy partitions take turns.
 
     On a cluster with a published rule, the run follows that rule and holds the cluster's lease. `LeaseError` names the
     run that has it, unless `take_over` is set. With `gives_way`, the run is cancelled when one without that option
@@ -77,6 +79,8 @@ def apply(
     """
     cluster = Cluster(admin, timeout, topic_configs)
     cluster.wanted_configs = INSPECTED_CONFIGS
+    if snapshot:
+        options.setdefault("write_rates", write_rates_in(snapshot))
     is_cancelling = bool(options.get("cancel"))
     tolerate = warn if is_cancelling and plan is not None else None
     with opened(Path(journal), read_only=dry_run, tolerate=tolerate) as stored, ExitStack() as stack:

@@ -13,7 +13,7 @@ from kafka.errors import ClusterAuthorizationFailedError
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 
 from .._internals import Address, Loop
-from .._requests import EARLIEST, offsets_request
+from .._requests import EARLIEST, log_dirs_request, offsets_request
 from .connection import Connection, Connections, Failure, during
 
 if TYPE_CHECKING:
@@ -117,7 +117,7 @@ class Inspector:
         for wanted in (followed, led, searched):
             await read_offsets(wanted)
         hosts = [id for id in rows if rows[id]]
-        for id, response in (await ask_each(hosts, lambda id: _sizes_request(rows[id]))).items():
+        for id, response in (await ask_each(hosts, lambda id: log_dirs_request(rows[id]))).items():
             _add_sizes(response, rows[id])
         brokers = [answer | {"replicas": list(rows[id].values())} for id, answer in answers.items()]
         self._inspections.append({"at_millis": at, "brokers": brokers})
@@ -157,13 +157,6 @@ class Inspector:
         del self._awaited[broker]
 
 
-def _by_topic(places: Iterable[Place]) -> dict[str, list[int]]:
-    topics: dict[str, list[int]] = {}
-    for topic, partition in places:
-        topics.setdefault(topic, []).append(partition)
-    return topics
-
-
 def _row(rows: Rows, topic: str, partition: int) -> dict[str, Any]:
     return rows.setdefault((topic, partition), {"topic": topic, "partition": partition})
 
@@ -201,11 +194,6 @@ def _add_offsets(response: Any, timestamps: Mapping[Place, int], rows: Rows) -> 
                 row["start"] = result.offset
             else:
                 row |= {"record_offset": result.offset, "record_millis": result.timestamp}
-
-
-def _sizes_request(places: Iterable[Place]) -> Any:
-    topic = DescribeLogDirsRequest.DescribableLogDirTopic
-    return DescribeLogDirsRequest(topics=[topic(topic=name, partitions=ids) for name, ids in _by_topic(places).items()])
 
 
 def _add_sizes(response: Any, rows: Rows) -> None:

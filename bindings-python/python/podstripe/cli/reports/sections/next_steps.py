@@ -54,6 +54,8 @@ def apply_step(
     """Returns how to execute a plan. `saved_as` is its file, if it has one, and `seed` repeats a random plan."""
     # For `place`, a disk limit is only a preference.
     limits = [] if creates else ["--throttle", "--max-disk-percent"]
+    if not creates and is_typed("--throttle"):
+        limits.append("--measure-writes")
     repeated = ["--command-config", "--retiring", "--demoted", *limits, *RULE_OPTIONS]
     options = ["--bootstrap-server", server or "HOST:PORT", *typed_arguments(repeated, RULE_SWITCHES)]
     sentence = "create it with" if creates else "execute the plan with"
@@ -108,7 +110,10 @@ def remedy_command(remedy: Remedy) -> list[str]:
     limits = [] if remedy.call == "balance_leaders" else ["--min-insync-replicas", "--max-disk-percent"]
     return [
         *("podstripe", remedy.call.replace("_", "-")),
-        *typed_arguments([*inputs, "--log-dirs", *limits, *RULE_OPTIONS], [*RULE_SWITCHES, "--ignore-unknown-pod"]),
+        *typed_arguments(
+            [*inputs, "--log-dirs", "--measure-writes", *limits, *RULE_OPTIONS],
+            [*RULE_SWITCHES, "--ignore-unknown-pod"],
+        ),
         *(["--broker-list", ids(remedy.broker_ids)] if remedy.broker_ids else []),
         *(["--replication-factor", str(remedy.replication_factor)] if remedy.replication_factor else []),
         *(argument for topic in remedy.topics for argument in ("--topic", topic)),
