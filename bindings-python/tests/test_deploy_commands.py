@@ -7,8 +7,10 @@ import signal
 import subprocess
 import sys
 import time
+from contextlib import nullcontext
 from functools import partial
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from kafka_admins import kafka_python
@@ -22,6 +24,7 @@ from podstripe.kafka._connection import environment
 from podstripe.kafka._connection.options import client_options
 from podstripe.kafka._execute import commands as commands_module, prober
 from podstripe.kafka._execute.commands import Commands, arguments_of
+from podstripe.kafka._execute.deploy import _Driver
 from podstripe.kafka._execute.routing import avoiding
 
 SNAPSHOT = KAFKA / "snapshot.json"
@@ -96,6 +99,39 @@ def test_an_undo_runs_although_the_cluster_cannot_be_reached(root, tmp_path):
             unreachable, None, journal, undo=["touch", f"{tmp_path}/undone.{{broker}}"], cancel=True, deadline_seconds=2
         )
     assert sorted(path.name for path in tmp_path.glob("undone.*")) == ["undone.4", "undone.5", "undone.6"]
+
+
+@pytest.mark.parametrize("is_restarting", [True, False])
+def test_an_undo_warns_of_a_restart_command_that_may_still_run(tmp_path, is_restarting):
+    options = {"build": "v2", "allow_uncontained": True, "allow_downtime": True, "voters": [1000]}
+    step = deploy_step(SNAPSHOT, 0, first=True, **options)
+    if is_restarting:
+        step = deploy_step(SNAPSHOT, 1, journal=step.journal, **options)
+        assert [action.kind for action in step.actions] == ["restart"]
+    journal, warnings = tmp_path / "deploy.journal", []
+    journal.write_text(step.journal)
+    # Without a restarted broker, there is no reason to go on without a connection.
+    with nullcontext() if is_restarting else pytest.raises(ExecutionError, match="connection refused"):
+        deploy(unreachable, None, journal, undo="true {broker}", cancel=True, dry_run=True, warn=warnings.append)
+    assert ["was interrupted" in warning for warning in warnings] == [True] * is_restarting
+
+
+def test_a_first_step_that_waits_for_the_lease_is_still_a_first_step(monkeypatch):
+    restart = SimpleNamespace(
+        status="running",
+        actions=[SimpleNamespace(kind="restart")],
+        findings=(),
+        journal="",
+        is_undoing=False,
+        awaits_promotion=False,
+    )
+    steps, firsts = iter([restart, SimpleNamespace(status="done", journal="")]), []
+    lease = Mock(**{"take.return_value": False, "confirm.side_effect": [False, True]})
+    driver = _Driver(Mock(), Mock(), Mock(), {"retry": True}, lease, print)
+    monkeypatch.setattr(driver, "decide", lambda first=False: firsts.append(first) or next(steps))
+    monkeypatch.setattr(driver, "_act", Mock())
+    assert driver.run(restart, None, None).status == "done"
+    assert firsts == [True, False]
 
 
 def test_requests_for_any_broker_avoid_the_new_build():

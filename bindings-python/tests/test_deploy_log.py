@@ -68,6 +68,14 @@ def test_a_hold_that_a_hand_back_interrupts_gives_its_commands_once(capfd):
     assert capfd.readouterr().out.count("--cancel") == 1
 
 
+@pytest.mark.parametrize(("deployed", "is_unfinished"), [((4,), True), ((), False)])
+def test_a_failed_undo_says_how_to_finish_it(capfd, deployed, is_unfinished):
+    log = DeployLog(False, has_undo=True)
+    log.write_progress(step("running", message="undoing broker 4", is_undoing=True))
+    log.write_end(step("stopped", message="the soak failed", deployed=deployed))
+    assert ("to finish the undo, run the command with --cancel" in capfd.readouterr().err) == is_unfinished
+
+
 def test_a_soak_logs_its_time_once_a_minute_and_no_table(capfd, clock):
     log = DeployLog(False)
     for left in range(600, 0, -1):

@@ -14,7 +14,7 @@
 //! # Progress
 //! | Phase | Event | Next |
 //! |---|---|---|
-//! | any | two snapshots in a row show no move and no throttle left | `Closed` |
+//! | any | two snapshots in a row show no move or throttle that the run can still change | `Closed` |
 //! | `Moving` | no progress for the maximum wait | `GivingUp`, which cancels the moves |
 //! | any | cancelling, cleaning up or listing the reassignments fails for as long | the same: the driver stops |
 

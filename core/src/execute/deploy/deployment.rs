@@ -30,7 +30,7 @@ pub(super) struct Deployment {
     pub(super) checked: Option<u64>,
     /// The health before the current restart or soak.
     pub(super) baseline: Baseline,
-    /// In deployment order.
+    /// In deployment order, which an undo reverses.
     pub(super) brokers: Vec<Member>,
     /// Whether this driver's soak has passed, so that only its final checks are repeated.
     pub(super) soaked: bool,

@@ -4,7 +4,8 @@
 //! runs the stages in `gate`, `restart` and `watch`. While the cluster cannot be read, `unreadable` takes their place.
 //!
 //! A restart counts only if a snapshot shows it: the broker is down, it has lost the leadership of a partition that it
-//! led as the preferred leader, or that partition's leader epoch shows that it lost and regained it.
+//! led as the preferred leader, or that partition's leader epoch shows that it lost and regained it. For a broker that
+//! leads nothing, the driver's report of its return also counts. An undo without a readable cluster has to assume it.
 //!
 //! Who leads is independent of the stage. `trust` ranks the replicas, from the `comparison` of each broker with its former
 //! self, the `experiment` and a failure. In every step, `leadership` returns the actions that make the cluster follow.

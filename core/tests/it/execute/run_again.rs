@@ -43,6 +43,47 @@ fn a_failed_deployment_starts_again_unless_it_is_retried() {
 }
 
 #[test]
+fn undoing_a_failed_deployment_begins_with_the_stable_pod() {
+    let mut deployer = Deployer::new();
+    deployer.until(|step| step.message == "deploying to broker 1");
+    (deployer.exit_code, deployer.delay) = (1, None);
+    deployer.finish();
+    (deployer.exit_code, deployer.delay) = (0, Some(3));
+    (deployer.request.cancel, deployer.request.has_undo) = (true, true);
+    assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+    assert_eq!(deployer.brokers(ActionKind::Undo), [1, 2, 4, 5, 6]);
+}
+
+#[test]
+fn retrying_an_interrupted_soak_repeats_only_the_soak() {
+    let mut deployer = Deployer::new();
+    deployer.until(|step| step.seconds_left == Some(20));
+    deployer.crash();
+    deployer.request.retry = true;
+    assert_eq!(
+        deployer.until(|step| step.seconds_left.is_some()).seconds_left,
+        deployer.request.soak_seconds
+    );
+    assert_eq!(deployer.finish().status, StepStatus::Done);
+    assert_eq!(deployer.brokers(ActionKind::Restart), [4, 5, 6, 1, 2, 3]);
+}
+
+#[test]
+fn a_failed_undo_goes_on_only_if_it_is_retried() {
+    for (retry, restarts) in [(false, 6), (true, 3)] {
+        let mut deployer = Deployer { check_code: 1, ..Deployer::new() };
+        (deployer.request.has_undo, deployer.request.has_check) = (true, true);
+        deployer.until(|step| step.is_undoing);
+        (deployer.exit_code, deployer.delay) = (1, None);
+        assert!(deployer.finish().message.contains("then the undo failed"));
+        (deployer.exit_code, deployer.delay, deployer.request.retry) = (0, Some(3), retry);
+        assert!(deployer.finish().message.ends_with("the deployment was undone"));
+        assert_eq!(deployer.brokers(ActionKind::Restart).len(), restarts);
+        assert_eq!(deployer.brokers(ActionKind::Undo), [4, 4, 5, 6]);
+    }
+}
+
+#[test]
 fn a_hold_undoes_nothing_and_its_cancellation_keeps_the_dangerous_broker_last() {
     let mut deployer = changing(&[("log.retention.ms", "3600000")]);
     assert_eq!(deployer.finish().status, StepStatus::Stopped);

@@ -192,7 +192,10 @@ class DeployLog(_ProbedLog[DeployStep]):
                 write_summary(self._page, _builds(step), is_marked=True)
         if is_held and not self._held and (options := hold_options(step.evidence, step.comparison)):
             self._write_choices(options, "run one of these")
-        if not is_held and step.hand_back is not None and step.hand_back.reordered:
+        was_undoing = self.last is not None and self.last.is_undoing
+        if was_undoing and step.status == "stopped" and step.deployed and not step.is_undoing:
+            say("to finish the undo, run the command with --cancel; without that, it deploys the new build again")
+        elif not is_held and step.hand_back is not None and step.hand_back.reordered:
             first = f"repair broker {ids(step.hand_back.brokers)}, and then " if step.hand_back.brokers else ""
             say(f"to restore the replica order, {first}run deploy --cancel with the same journal")
 

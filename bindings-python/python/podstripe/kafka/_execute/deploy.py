@@ -5,7 +5,7 @@ from __future__ import annotations
 import shlex
 import time
 import warnings
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -135,7 +135,11 @@ class _Driver:
             peek = partial(
                 deploy_step, unreadable("not read yet"), 0, "", journal=self.journal.text, inspects_brokers=True
             )
-            self.view.deployed, self.view.reads_rule = peek(first=True, cancel=True).deployed, not peek().is_undoing
+            self.view.deployed = peek(first=True, cancel=True).deployed
+            unfinished = peek()
+            self.view.reads_rule = not unfinished.is_undoing
+            if self.options.get("cancel") and self.options["has_undo"] and not unfinished.is_undoing:
+                self._warn_of_interrupted(unfinished.unconfirmed)
         self.view.reads_rule &= not self.options.get("cancel")
         step = self.decide(first=True)
         if step.probing is None or self.view.cluster is None:
@@ -151,6 +155,14 @@ class _Driver:
             apart = "apart from the applications' offsets, " if self.options["watches_traffic"] else ""
             warnings.warn(f"{apart}only replication is watched: {problem}", stacklevel=3)
         return step
+
+    def _warn_of_interrupted(self, brokers: Sequence[int]) -> None:
+        """A command outlives a driver that was killed, and an undo does not wait for it."""
+        for broker in brokers:
+            self.warn(
+                f"the restart of broker {broker} was interrupted, and podstripe cannot check that its command has "
+                "ended. If it still runs, stop it now, or it may install the new build after the undo"
+            )
 
     def decide(self, *, first: bool = False) -> DeployStep:
         # A command that is seen to have ended must have ended before the snapshot.
@@ -187,13 +199,16 @@ class _Driver:
                 return step
             self.journal.store(step.journal)
             step = self.decide(first=True)
+        is_first = True
         while True:
             # The journal records a restart as begun, so the lease is confirmed first.
             if step.status in ACTIVE and not self._may_act(step):
                 time.sleep(1)
-                step = self.decide()
+                # Only a first step resumes or retries, so one that is discarded is asked for again.
+                step = self.decide(first=is_first)
                 continue
             self.journal.store(step.journal)
+            is_first = False
             if step.status not in ACTIVE:
                 self.commands.stop()
                 return step
