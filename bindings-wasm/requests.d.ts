@@ -1104,6 +1104,8 @@ export interface ReassignRequest {
   rackAware?: boolean | null;
   /** Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders. */
   bytesOnly?: boolean | null;
+  /** The replication throttle in bytes per second. It changes no move, and is only checked against the write rates. */
+  throttle?: Wide | null;
 }
 
 export interface RecommendRequest {

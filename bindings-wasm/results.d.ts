@@ -104,8 +104,7 @@ export type NoteCode =
   | "DEFAULT_USED"
   | "REPLICA_LACKS_DATA"
   | "DEMOTED_BROKER"
-  | "WRITES_MEASURED"
-  | "THROTTLE_TOO_LOW";
+  | "WRITES_MEASURED";
 /** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic" | "balanced";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */

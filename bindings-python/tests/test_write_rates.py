@@ -3,6 +3,8 @@
 import json
 import pickle
 import random
+import subprocess
+import sys
 from collections import Counter
 from pathlib import Path
 
@@ -184,7 +186,7 @@ def test_the_last_step_of_a_planner_uses_the_rates():
 def test_an_unknown_rate_is_the_higher_of_two_means():
     audit = load(skewed(RATES | {"busy": [MB, None]})).audit()
     assert audit.busiest_leader.write_rate == 6 * MB
-    assert "13 of 18 partitions for 1 min; the others are estimated" in line(audit, "writes")
+    assert "13 of 18 partitions for 1 min; the others count as 5.0 MB/s more" in line(audit, "writes")
     assert load(skewed(RATES | {"quiet": [0] * 6})).audit().busiest_leader.percent_of_mean == "200"
 
 
@@ -262,8 +264,55 @@ def test_the_time_of_a_plan_allows_for_writes(megabytes, at_once, paced, words):
     assert load(snapshot(MOVING)).impact(MOVES, throttle=megabytes * MB, logs=logs).time == impact.time
     assert podstripe.apply_step(BUSY, 0, plan=MOVES, throttle=megabytes * MB).progress.seconds_left == paced
     split = load(BUSY).batches(MOVES, throttle=megabytes * MB, max_partitions=4)
-    assert [batch.seconds for batch in split.batches] == [at_once]
-    assert ("THROTTLE_TOO_LOW" in {note.code for note in split.notes}) == (at_once is None)
+    assert [batch.seconds for batch in split.batches] == [paced and paced // 4] * 4
+    for result in (impact, split):
+        assert ("THROTTLE_TOO_LOW" in {it.code for it in result.findings}) == (paced is None)
+
+
+def test_impact_names_a_move_whose_rate_is_unknown():
+    impact = load(snapshot(MOVING, {"t": [10, None, 10, 10]})).impact(MOVES, throttle=MB)
+    (finding,) = (it for it in impact.findings if it.code == "WRITE_RATE_UNKNOWN")
+    assert "not checked for t-1," in finding.message
+
+
+def test_a_throttle_is_checked_even_if_no_size_is_known():
+    cluster = load(json.dumps(json.loads(BUSY) | {"logDirs": None}))
+    for result in (cluster.impact(MOVES, throttle=3 * MB), cluster.drain([2], throttle=3 * MB)):
+        assert "THROTTLE_TOO_LOW" in {it.code for it in result.findings}
+
+
+def test_a_planner_never_suggests_a_throttle_that_is_too_low(tmp_path):
+    (tmp_path / "busy.json").write_text(snapshot(MOVING, {"t": [MB] * 4}, configs={"min.insync.replicas": "2"}))
+
+    def drain(options):
+        command = f"-m podstripe drain --snapshot busy.json --broker-list 2 --to 5 --throttle {options}".split()
+        return subprocess.run([sys.executable, *command], cwd=tmp_path, capture_output=True, text=True)
+
+    low, enough, for_tool = drain("3MB"), drain("8MB"), drain("8MB --reassignment-json")
+    assert (low.returncode, enough.returncode, for_tool.returncode) == (1, 0, 0)
+    assert low.stdout.splitlines()[0].endswith("change; 1 warning")
+    assert "THROTTLE_TOO_LOW" in {it["code"] for it in json.loads(drain("3MB --json").stdout)["findings"]}
+    assert low.stdout.endswith("--throttle 6MB --measure-writes 1m\n")
+    assert enough.stdout.endswith("--throttle 8MB --measure-writes 1m\n")
+    assert "would never finish" in for_tool.stderr and "to execute" not in for_tool.stderr
+
+
+def test_a_drain_predicts_the_busiest_leader_of_the_next_audit():
+    topics = {f"t{id}": [[id, (id + 1) % 6, (id + 2) % 6]] for id in range(6)}
+    cluster = load(snapshot(topics, dict.fromkeys(topics, (MB,))))
+    drained = cluster.drain(broker_ids=[0])
+    assert "1.7 times" in line(cluster.after(drained).audit(), "busiest leader")
+    assert "1.7 afterwards" in line(drained, "busiest leader")
+    assert line(drained, "busiest leader").endswith("balance the leaders after this plan")
+
+
+def test_recommend_keeps_a_hot_partition_out_of_the_pod():
+    topics, rates, sizes = mixed_retention(12, 1, leaders=30)
+    usual = load(snapshot(topics, None, sizes, 12)).recommend().choices[0].interval
+    max(rates.values(), key=len)[usual - 1] = 100 * MB
+    cluster = load(snapshot(topics, rates, sizes, 12))
+    assert cluster.recommend().choices[0].after.writes.percent_number < 10
+    assert any("% of the writes" in it.message for it in cluster.recommend(interval=usual).choices[0].findings)
 
 
 def test_apply_names_a_throttle_that_is_enough():

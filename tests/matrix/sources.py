@@ -124,6 +124,7 @@ def saved_snapshot():
     settings = {"rules": RULE, "rackAware": False, "minInsyncReplicas": 3, "retiring": [3], "demoted": [2]}
     topics = [{"name": "orders", "partitions": [{"partition": at, "replicas": ids} for at, ids, _ in ROWS]}]
     parts = {"brokers": json.loads(own_brokers()), "topics": topics, "groups": groups, "settings": settings}
+    parts["writeRates"] = [{"topic": "orders", "seconds": 60, "bytesPerSecond": [500, None]}]
     return json.dumps({"podstripeSnapshot": 4, **parts, "unknown": [{"what": "hiddenTopics", "why": "denied"}]})
 
 
@@ -136,7 +137,7 @@ SOURCES = {
     ),
     "saved snapshot": Source(
         saved_snapshot(),
-        "stopping, rule, rack awareness, min ISR, retiring, demoted, group, undescribed topic",
+        "stopping, rule, rack awareness, min ISR, retiring, demoted, group, undescribed topic, write rate",
         "brokers current groups voters",
         "snapshot",
     ),

@@ -350,6 +350,7 @@ def isolate(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     bytes_only: bool | None = None,
+    throttle: int | str | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Make every partition satisfy the rules with the fewest moves. Compliant replicas stay, in order.
@@ -383,6 +384,8 @@ def isolate(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
+        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+            write rates.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 2 else "stable"} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -418,6 +421,7 @@ def drain(
     rack_aware: bool | None = None,
     to: IdsLike | None = None,
     bytes_only: bool | None = None,
+    throttle: int | str | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
@@ -452,6 +456,8 @@ def drain(
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
+        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+            write rates.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -486,6 +492,7 @@ def fill(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     bytes_only: bool | None = None,
+    throttle: int | str | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Move replicas onto the selected brokers, such as new ones, until they have their share of each topic and of the
@@ -520,6 +527,8 @@ def fill(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
+        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+            write rates.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
     >>> rows = [{"partition": at, "replicas": [at % 2 + 1]} for at in range(6)]
@@ -552,6 +561,7 @@ def fix(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     bytes_only: bool | None = None,
+    throttle: int | str | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
@@ -582,6 +592,8 @@ def fix(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
+        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+            write rates.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> fix(brokers, [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]).plan.partitions[0].replicas
@@ -613,6 +625,7 @@ def change_replication_factor(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     bytes_only: bool | None = None,
+    throttle: int | str | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Add or remove replicas without moving the rest.
@@ -644,6 +657,8 @@ def change_replication_factor(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
+        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+            write rates.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]
@@ -727,6 +742,7 @@ def rebalance(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     bytes_only: bool | None = None,
+    throttle: int | str | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Even out bytes and topics within each pod, within `max_moves` and `max_bytes`.
@@ -759,6 +775,8 @@ def rebalance(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
+        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+            write rates.
 
     >>> current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(4)]}]
     >>> [step.percent_above_mean for step in rebalance([{"id": 1}, {"id": 2}], current).progress]
@@ -1468,7 +1486,7 @@ def apply_step(
     retiring: IdsLike | None = None,
     demoted: IdsLike | None = None,
     topic_overrides: Mapping[str, Sequence[str]] | None = None,
-    write_rates: Iterable[Mapping[str, Any]] | None = None,
+    write_rates: Sequence[Mapping[str, Any]] | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 

@@ -301,6 +301,7 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
+        throttle: int | str | None = None,
     ) -> Reassigned:
         """Make every partition satisfy the rules with the fewest moves. Compliant replicas stay, in order.
 
@@ -330,6 +331,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
+            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+                write rates.
         """
         result: Reassigned = call("isolate", locals())
         return result
@@ -357,6 +360,7 @@ class Methods(Loaded):
         rack_aware: bool | None = None,
         to: IdsLike | None = None,
         bytes_only: bool | None = None,
+        throttle: int | str | None = None,
     ) -> Reassigned:
         """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
 
@@ -388,6 +392,8 @@ class Methods(Loaded):
                 live.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
+            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+                write rates.
         """
         result: Reassigned = call("drain", locals())
         return result
@@ -414,6 +420,7 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
+        throttle: int | str | None = None,
     ) -> Reassigned:
         """Move replicas onto the selected brokers, such as new ones, until they have their share of each topic and of
         the bytes.
@@ -444,6 +451,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
+            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+                write rates.
         """
         result: Reassigned = call("fill", locals())
         return result
@@ -467,6 +476,7 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
+        throttle: int | str | None = None,
     ) -> Reassigned:
         """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
 
@@ -493,6 +503,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
+            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+                write rates.
         """
         result: Reassigned = call("fix", locals())
         return result
@@ -517,6 +529,7 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
+        throttle: int | str | None = None,
     ) -> Reassigned:
         """Add or remove replicas without moving the rest.
 
@@ -544,6 +557,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
+            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+                write rates.
         """
         result: Reassigned = call("changeReplicationFactor", locals())
         return result
@@ -605,6 +620,7 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
+        throttle: int | str | None = None,
     ) -> Reassigned:
         """Even out bytes and topics within each pod, within `max_moves` and `max_bytes`.
 
@@ -633,6 +649,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
+            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
+                write rates.
         """
         result: Reassigned = call("rebalance", locals())
         return result

@@ -122,10 +122,11 @@ pub use preflight::{
     Scenario, TopicExposure,
 };
 pub use replication::copy_time::{BrokerTime, CopyMove, CopyRates, CopyTime, Direction, copy_time};
-pub(crate) use replication::copy_time::{CopyLoad, MEGABYTE, throttled_writes};
+pub(crate) use replication::copy_time::{CopyLoad, MEGABYTE};
 pub use replication::follower::{
     FollowerCase, FollowerStart, KnownLog, LeaderLog, Segment, Start, StartRule, follower_start,
 };
+pub(crate) use replication::throttle::{ThrottleUse, check_throttle, copies_of};
 pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker};
 pub(crate) use rollout::{Safeguards, canary_brokers, quorum_in_pod};
 pub use share::Share;

@@ -48,6 +48,8 @@ pub(crate) struct WriteRates {
     pub(crate) measured: u64,
     /// The sum of their rates.
     pub(crate) total: u64,
+    /// The sum of the estimates for the other partitions.
+    pub(crate) estimated: u64,
     /// The shortest period of any topic.
     pub(crate) seconds: u32,
 }
@@ -77,7 +79,15 @@ impl WriteRates {
             all.seconds = all.seconds.min(rates.seconds);
             all.topics.insert(name.as_str().into(), MeasuredTopic { rates: rates.clone(), mean });
         }
-        (all.measured > 0).then(|| Arc::new(all))
+        if all.measured == 0 {
+            return None;
+        }
+        for TopicState { name, partitions, .. } in &state.topics {
+            let rates = all.of(name);
+            let unknown = partitions.iter().filter(|now| rates.measured(now.partition).is_none());
+            all.estimated += rates.fallback * unknown.count() as u64;
+        }
+        Some(Arc::new(all))
     }
 
     /// Returns why brokers cannot be compared by these rates, or `None` if they can.

@@ -118,8 +118,6 @@ codes! {
         DemotedBroker = "DEMOTED_BROKER",
         /// The result uses write rates. The message says how many were measured.
         WritesMeasured = "WRITES_MEASURED",
-        /// Batches never finish, because new writes use the whole throttle.
-        ThrottleTooLow = "THROTTLE_TOO_LOW",
     }
 }
 

@@ -58,7 +58,6 @@ NoteCode = Literal[
     "REPLICA_LACKS_DATA",
     "DEMOTED_BROKER",
     "WRITES_MEASURED",
-    "THROTTLE_TOO_LOW",
 ]
 """A stable code to match on. See docs/codes.md."""
 

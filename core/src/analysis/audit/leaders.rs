@@ -120,12 +120,17 @@ impl<'a> Leadership<'a> {
         count(&mut self.preferred, replicas.first().and_then(|id| index.place(*id)), load, 1);
     }
 
+    /// Compares the same brokers under other marks from now on.
+    pub(crate) const fn set_judge(&mut self, judge: &'a Judge<'a>) {
+        self.judge = judge;
+    }
+
     fn live_leader(&self, now: &PartitionState, target: &[BrokerId]) -> Option<BrokerId> {
         leader_of(now, target).filter(|id| self.judge.is_up(*id))
     }
 
     /// Returns `None` if no live broker leads a partition.
-    pub(super) fn busiest(&self) -> Option<BusiestLeader> {
+    pub(crate) fn busiest(&self) -> Option<BusiestLeader> {
         self.busiest_of(&self.current)
     }
 

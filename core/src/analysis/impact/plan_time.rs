@@ -31,10 +31,11 @@ impl PlanTime {
     pub(super) fn new(load: &CopyLoad, throttle: u64, is_endless: bool) -> Self {
         let at_once = load.at_once(CopyRates { leader: Some(throttle), follower: Some(throttle) });
         let sufficient_throttle = load.sufficient_throttle();
+        let knows_writes = sufficient_throttle.is_some();
         Self {
             per_broker: at_once.per_broker,
-            seconds: at_once.seconds.filter(|_| !is_endless),
-            paced_seconds: sufficient_throttle.filter(|_| !is_endless).and_then(|_| load.paced(throttle)),
+            seconds: if is_endless { None } else { at_once.seconds },
+            paced_seconds: if knows_writes && !is_endless { load.paced(throttle) } else { None },
             sufficient_throttle,
         }
     }

@@ -33,7 +33,10 @@ impl OverviewLine {
         let remark = match rates.shortcoming() {
             Some(reason) => format!("{reason}, so size stands in for traffic"),
             None if rates.measured == rates.partitions => "reads and CPU are not measured".into(),
-            None => "the others are estimated; reads and CPU are not measured".into(),
+            None => format!(
+                "the others count as {}/s more; reads and CPU are not measured",
+                size_text(rates.estimated.into())
+            ),
         };
         Self::new(line.label, format!("{}; {remark}", line.text))
     }

@@ -94,16 +94,22 @@ impl PlanEffect<'_> {
         if !is_about_leaders || self.summary.preferred_leader_changes == 0 {
             return None;
         }
+        let with_goal = self.judge.pursuing(self.goal);
         let mut leadership = Leadership::new(self.judge);
         for topic in &self.current.topics {
             leadership.add_topic(topic, self.sizes.of(topic));
         }
-        let before = leadership.busiest_preferred()?;
+        let mut before = leadership.busiest_preferred()?;
+        if !self.judge.is_up(before.broker) {
+            before = leadership.busiest()?;
+        }
         for row in self.rows {
             if let Some((topic, now)) = located(topics, row) {
                 leadership.reorder(now, row.replicas, self.sizes.of(topic));
             }
         }
+        // A drained or demoted broker no longer counts in the mean.
+        leadership.set_judge(&with_goal);
         let after = leadership.busiest_preferred()?;
         let text = format!(
             "{} times the average {} now (broker {}), and {} afterwards (broker {})",
@@ -113,6 +119,12 @@ impl PlanEffect<'_> {
             after.times_mean(),
             after.broker
         );
+        let is_far_worse = percent_tenths(&after.percent_of_mean) * FAIR
+            > percent_tenths(&before.percent_of_mean) * FAR_ABOVE;
+        if self.summary.partitions_with_data_move > 0 && is_far_worse {
+            let text = format!("{text}; balance the leaders after this plan");
+            return Some(OverviewLine::new("busiest leader", text).marked(Some(Severity::Info)));
+        }
         (before.times_mean() != after.times_mean()).then(|| OverviewLine::new("busiest leader", text))
     }
 

@@ -105,8 +105,13 @@ impl Flow {
 /// Returns the bytes per second of a leader's throttle that new writes use while it copies a partition to `adds` brokers.
 ///
 /// Kafka never delays a follower that is in sync, but it counts that follower's fetches against the throttle.
-pub(crate) fn throttled_writes(now: &PartitionState, adds: usize, write_rate: u64) -> u64 {
+pub(super) fn throttled_writes(now: &PartitionState, adds: usize, write_rate: u64) -> u64 {
     write_rate.saturating_mul((in_sync(now).len().saturating_sub(1) + adds) as u64)
+}
+
+/// Returns a throttle, in whole megabytes, of which these bytes per second leave half for copying.
+pub(super) const fn sufficient_throttle(writes: i128) -> i128 {
+    (2 * writes + MEGABYTE - 1) / MEGABYTE * MEGABYTE
 }
 
 /// The copies that each broker sends and receives, with one flow per partition.
@@ -163,11 +168,10 @@ impl CopyLoad {
         Some(longest.into())
     }
 
-    /// Returns a throttle, in whole megabytes, that leaves half for copying the busiest partition. Returns `None` if no
-    /// writes are known.
+    /// Returns a throttle that is enough for the busiest partition, or `None` if no writes are known.
     pub(crate) fn sufficient_throttle(&self) -> Option<Decimal> {
         let most = self.0.values().flatten().map(|flow| flow.writes).max().filter(|writes| *writes > 0)?;
-        Some(((2 * most + MEGABYTE - 1) / MEGABYTE * MEGABYTE).into())
+        Some(sufficient_throttle(most).into())
     }
 }
 

@@ -2,3 +2,4 @@
 
 pub(super) mod copy_time;
 pub(super) mod follower;
+pub(super) mod throttle;

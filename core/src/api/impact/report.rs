@@ -208,6 +208,18 @@ impl ClusterModel<'_> {
             .collect_by_insertion();
         found.findings.retain(|each| !known.contains(&(each.code, each.topic.as_deref(), each.partition)));
         found.findings.append(&mut review.findings);
+        // A rate that is given replaces the measured one, and shows only in the time.
+        let given = options.logs.iter().filter(|log| log.write_rate > 0);
+        let given: BTreeSet<_> = given.map(|log| (log.topic.as_str(), log.partition)).collect_by_insertion();
+        let others: Vec<_> = rows.iter().copied().filter(|row| !given.contains(&row.key())).collect();
+        let throttle = options.throttle.map(Into::into);
+        found.findings.extend(analysis::check_throttle(
+            &others,
+            input.current,
+            input.sizes,
+            throttle,
+            Severity::Warning,
+        ));
         for over in &found.disk.over {
             let message = format!(
                 "broker {} receives {} bytes but has only {} free. Free disk space first",

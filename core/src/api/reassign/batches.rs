@@ -5,7 +5,9 @@ use core::num::NonZeroU64;
 use serde::Serialize;
 
 use crate::{
-    analysis::{BrokerDisk, Cause, Counts, DiskUse, Finding, NotChecked, Proposal, Verdict},
+    analysis::{
+        BrokerDisk, Cause, Counts, DiskUse, Finding, NotChecked, Proposal, Severity, Verdict, check_throttle,
+    },
     api::{
         ValidateRequest, Validation,
         model::{
@@ -98,9 +100,9 @@ impl ClusterModel<'_> {
         if rows.is_empty() {
             return Err(nothing("plan", "partition"));
         }
+        let (current, sizes) = (self.topics().unwrap_or(&none), self.sizes().unwrap_or(&NO_SIZES));
         let (batches, more, ledger) = self.cluster.judged(|judge| {
             let judge = (!self.brokers().is_empty()).then_some(judge);
-            let (current, sizes) = (self.topics().unwrap_or(&none), self.sizes().unwrap_or(&NO_SIZES));
             let disks = &self.disk_limits(max_disk_percent);
             let splitter = Splitter { current, plan, sizes, disks, limits, judge, min_isr: self.min_isr };
             let (batches, mut more, ledger) = splitter.split(&|entry| {
@@ -119,9 +121,11 @@ impl ClusterModel<'_> {
             ..Proposal::new(&rows, details)
         };
         let found = self.showing_directories(plan).review(change, max_disk_percent)?;
-        let Validation { verdict, counts, findings, causes, not_checked, notes, disks, .. } = found;
+        let Validation { mut findings, causes, not_checked, notes, disks, .. } = found;
+        findings.extend(check_throttle(&rows, current, sizes, limits.throttle, Severity::Warning));
+        let counts = Counts::ordered(&mut findings);
         Ok(Batches {
-            verdict,
+            verdict: counts.verdict(),
             counts,
             findings,
             causes,

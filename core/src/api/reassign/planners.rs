@@ -1,14 +1,19 @@
 //! The planners, which reach a goal with the fewest moves.
 
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
-use core::num::NonZeroU16;
+use core::num::{NonZeroU16, NonZeroU64};
 
 use crate::{
-    analysis::{DiskLimits, FindingCode, InputFindings, Judge, NotChecked, failed_directories},
+    analysis::{
+        DiskLimits, FindingCode, InputFindings, Judge, NotChecked, Severity, check_throttle,
+        failed_directories,
+    },
     api::{
         model::{
             cluster::ClusterModel,
-            options::{BYTES, COUNT, DISK_PERCENT, FACTOR, FLAG, IDS, NAMES, Options, Reading, options},
+            options::{
+                BYTES, COUNT, DISK_PERCENT, FACTOR, FLAG, IDS, NAMES, Options, RATE, Reading, options,
+            },
             unknowns::Needs,
         },
         request::{
@@ -73,6 +78,8 @@ options! {
         to: Option<Vec<BrokerId>> = IDS,
         /// Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
         bytes_only: bool = FLAG,
+        /// The replication throttle in bytes per second. It changes no move, and is only checked against the write rates.
+        throttle: Option<NonZeroU64> = RATE,
     }
 }
 
@@ -96,7 +103,7 @@ impl Options for NewFactor {
 }
 
 /// The first options of every planner, and the others.
-const COMMON_FIELDS: (&[Declared], &[Declared]) = PlanOptions::FIELDS.split_at(PlanOptions::FIELDS.len() - 2);
+const COMMON_FIELDS: (&[Declared], &[Declared]) = PlanOptions::FIELDS.split_at(PlanOptions::FIELDS.len() - 3);
 /// The options of `drain` alone, and the later ones of every planner.
 const OWN_FIELDS: (&[Declared], &[Declared]) = COMMON_FIELDS.1.split_at(1);
 
@@ -156,6 +163,7 @@ pub(crate) struct Task {
     pub(super) demote: Vec<BrokerId>,
     pub(super) rebalances: bool,
     pub(super) max_disk_percent: Option<u32>,
+    pub(super) throttle: Option<NonZeroU64>,
 }
 
 /// The planners. Each returns the plan with its rollback, its costs and the findings of [`validate`](Self::validate).
@@ -291,6 +299,7 @@ impl ClusterModel<'_> {
             demote: Vec::new(),
             rebalances: false,
             max_disk_percent: options.max_disk_percent,
+            throttle: options.throttle,
         })
     }
 
@@ -348,6 +357,12 @@ impl ClusterModel<'_> {
         if storage.is_some() {
             planned.findings.retain(|finding| finding.code != FindingCode::SizesUnknown);
             planned.causes.retain(|cause| cause.code != FindingCode::SizesUnknown);
+        }
+        if let Some(throttle) = task.throttle {
+            let rows = planned.plan.rows();
+            let found =
+                check_throttle(&rows, input.current, input.sizes, Some(throttle.get()), Severity::Warning);
+            planned.findings.extend(found);
         }
         (planned.verdict, planned.counts) = InputFindings::take(&mut planned.notes, &cluster.cluster)
             .with(failed_directories(self.sizes()).filter(|_| *goal == Goal::Fix))

@@ -16,12 +16,11 @@ use super::{
     result::ApplyStep,
     survey::{survey, topic_of},
     throttles::unreadable,
-    writes::check_throttle,
 };
 use crate::{
     analysis::{
         Consent, DiskLimits, Finding, FindingCode, InputFindings, NotChecked, Proposal, Purpose, RECREATED,
-        Reassignment, Review, Severity, staleness,
+        Reassignment, Review, Severity, check_throttle, staleness,
     },
     error::{Error, count_of, named},
     execute::{
@@ -113,10 +112,10 @@ fn validate(
         Compared::Found(mut found) => findings.append(&mut found),
     }
     findings.extend(remaining.finding());
-    findings.extend(check_throttle(&run, observed, Severity::Error));
     let (new, moved): (Vec<&Target>, Vec<&Target>) =
         open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
     let rows: Vec<Row<'_>> = moved.iter().map(|target| target.row()).collect();
+    findings.extend(check_throttle(&rows, observed.state, observed.sizes, run.throttle, Severity::Error));
     let purpose = Purpose::Apply(Consent {
         factor_change: request.allow_replication_factor_change,
         broken_rule: request.allow_isolation_violations,

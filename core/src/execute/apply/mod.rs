@@ -31,5 +31,4 @@ mod throttles;
 mod transitions;
 mod window;
 mod work;
-mod writes;
 pub(crate) use begin::DISK_PERCENT as APPLY_DISK_PERCENT;

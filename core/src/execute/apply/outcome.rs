@@ -9,10 +9,9 @@ use super::{
     result::{ApplyProgress, ApplyStep},
     survey::{Position, Tracked},
     window::{Link, links},
-    writes::copies_of,
 };
 use crate::{
-    analysis::{BrokerStatus, CopyLoad, Finding, FindingCode, Severity, Sizes, with_replicas},
+    analysis::{BrokerStatus, CopyLoad, Finding, FindingCode, Severity, Sizes, copies_of, with_replicas},
     error::{count_of, named},
     execute::{StepStatus, observed::Observed},
     state::{Fact, missing},

@@ -19,13 +19,12 @@ use super::{
     throttles::Throttled,
     transitions::{Intent, interrupted},
     work::Work,
-    writes::check_throttle,
 };
 use crate::{
-    analysis::{Finding, FindingCode, Severity, Sizes},
+    analysis::{Finding, FindingCode, Severity, Sizes, check_throttle},
     error::{Error, ErrorCode, count_of},
     execute::{SavedPlan, StepStatus, inspection::successors::Compared, observed::Observed},
-    state::{Fact, WriteRates},
+    state::{Fact, Row, WriteRates},
 };
 
 /// Returns the next actions for applying a plan, or the reason to wait or stop.
@@ -107,8 +106,24 @@ fn resume(request: &ApplyRequest, observed: &Observed<'_>, run: &Run) -> Result<
     }
     let mut step = advance(request, observed, run.clone());
     if let Some(ApplyJournal(run)) = step.journal.as_ref().filter(|it| it.0.phase == Phase::Moving) {
+        let mut rows = Vec::new();
+        for topic in &run.topics {
+            rows.extend(topic.moves.iter().map(|it| Row {
+                topic: &topic.name,
+                partition: it.partition,
+                replicas: &it.to,
+                log_dirs: None,
+                removing: 0,
+            }));
+        }
         // Its moves are in progress, so a rejection would only leave them unwatched.
-        findings.extend(check_throttle(run, observed, Severity::Warning));
+        findings.extend(check_throttle(
+            &rows,
+            observed.state,
+            observed.sizes,
+            run.throttle,
+            Severity::Warning,
+        ));
     }
     if findings.is_empty() {
         return Ok(step);

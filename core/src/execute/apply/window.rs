@@ -17,10 +17,9 @@ use super::{
     pace::Pace,
     survey::{Position, Tracked, can_finish},
     throttles::{MAX_LIST_BYTES, SIDES, entries, unreadable},
-    writes::ThrottleUse,
 };
 use crate::{
-    analysis::{Feasibility, Ledger, Transfer, blocked_writes, leader_of, min_isr, shortfall},
+    analysis::{Feasibility, Ledger, ThrottleUse, Transfer, blocked_writes, leader_of, min_isr, shortfall},
     cluster::BrokerId,
     error::named,
     execute::{ClusterAction, action::MAX_ACTIONS, observed::Observed},
@@ -86,7 +85,7 @@ impl Window<'_, '_> {
             }
             if !now.adding.is_empty() && can_finish(self.observed, now) {
                 let sizes = self.observed.sizes.of(topic);
-                writes.add(ThrottleUse::of(now, &now.adding, sizes));
+                writes.add(&ThrottleUse::of(now, &now.adding, sizes));
                 let cost = self.pace.cost(sizes.partition(now));
                 links(now, &now.adding)
                     .for_each(|(link, count)| *used.entry(link).or_default() += count * cost);
@@ -117,7 +116,7 @@ impl Window<'_, '_> {
             }
             links(now, &transfer.adds)
                 .for_each(|(link, count)| *used.entry(link).or_default() += count * cost);
-            writes.add(own_writes);
+            writes.add(&own_writes);
             self.ledger.start(&transfer);
             tracked.entry.advance(Mark::Submitted);
             tracked.position = Position::Running;

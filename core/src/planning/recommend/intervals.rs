@@ -78,8 +78,8 @@ impl Survey {
         demand.interval.saturating_mul(self.max_exposure_percent) < 100
     }
 
-    /// Returns the exposed partitions and bytes of the topics that are not exempt.
-    pub(super) fn exposed(&self, demand: &Demand) -> [Exposed; 2] {
+    /// Returns the exposed partitions, bytes and writes of the topics that are not exempt.
+    pub(super) fn exposed(&self, demand: &Demand) -> [Exposed; 3] {
         let judge = |unit, part: i128, whole: i128, tolerance: i128| {
             let allowed = whole * i128::from(self.max_exposure_percent);
             let excess = (part * 100 - allowed - allowed * tolerance / 100).max(0);
@@ -94,19 +94,20 @@ impl Survey {
         [
             judge("partitions", demand.exposure.part.into(), self.ruled_partitions.into(), 0),
             judge("bytes", demand.bytes, self.ruled_bytes, BYTES_TOLERANCE_PERCENT),
+            judge("writes", demand.writes, self.ruled_writes, BYTES_TOLERANCE_PERCENT),
         ]
     }
 
     /// Returns how far an interval exceeds the limit for the topics that are not exempt, or 0 if it keeps it.
     pub(super) fn breach(&self, demand: &Demand) -> i128 {
-        let [partitions, bytes] = self.exposed(demand);
-        partitions.steps.max(bytes.steps)
+        let [partitions, bytes, writes] = self.exposed(demand);
+        partitions.steps.max(bytes.steps).max(writes.steps)
     }
 
     /// Returns the lowest limit that an interval does not breach, in percent.
     pub(super) fn limit_for(&self, demand: &Demand) -> u32 {
-        let [partitions, bytes] = self.exposed(demand);
-        partitions.limit.max(bytes.limit).try_into().unwrap_or(u32::MAX)
+        let [partitions, bytes, writes] = self.exposed(demand);
+        partitions.limit.max(bytes.limit).max(writes.limit).try_into().unwrap_or(u32::MAX)
     }
 
     pub(super) fn is_over_limit(&self, exposure: Share) -> bool {

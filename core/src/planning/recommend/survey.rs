@@ -81,6 +81,8 @@ pub(super) struct Demand {
     pub(super) replicas: i128,
     /// The bytes in those whose size is known, counting one replica each.
     pub(super) bytes: i128,
+    /// The bytes per second that are written to them, or 0 without write rates.
+    pub(super) writes: i128,
     /// The weight of all their replicas.
     pub(super) weight: i128,
     /// The part of it that each node holds today.
@@ -103,6 +105,7 @@ impl Demand {
             topics: 0,
             replicas: 0,
             bytes: 0,
+            writes: 0,
             weight: 0,
             on_node: vec![0; nodes],
             in_each_rack: 0,
@@ -132,6 +135,8 @@ pub(super) struct Survey {
     pub(super) ruled_partitions: u64,
     /// The known bytes in them, counting one replica each.
     pub(super) ruled_bytes: i128,
+    /// The bytes per second that are written to them, or 0 without write rates.
+    pub(super) ruled_writes: i128,
     /// The largest replication factor of a topic that is not exempt.
     pub(super) pod_factor: usize,
     /// The largest replication factor of any topic.
@@ -175,7 +180,7 @@ impl Survey {
         let (mean, mut weight, mut factors) = (sizes.mean().unwrap_or(1), 0, BTreeMap::new());
         // For each partition id, the demands that it is a canary of.
         let mut matching: BTreeMap<i32, Vec<usize>> = BTreeMap::new();
-        let (mut replicas, mut ruled_partitions, mut ruled_bytes) = (0, 0, 0);
+        let (mut replicas, mut ruled_partitions, mut ruled_bytes, mut ruled_writes) = (0, 0, 0, 0);
         let (mut counted, mut places) = (vec![usize::MAX; demands.len()], Vec::new());
         for (number, topic) in current.topics.iter().enumerate() {
             let (sizes, is_exempt) = (sizes.of(topic), exempt.contains(&topic.name));
@@ -189,16 +194,13 @@ impl Survey {
                 weight += size * target.len() as i128;
                 *factors.entry(target.len()).or_insert(0_u64) += 1;
                 let spans_racks = target.len() >= racks.len();
-                for place in &places {
-                    let is_pinned = spans_racks && is_alone_in_rack(&nodes, &places, *place);
-                    let Some(node) = nodes.get_mut(*place) else { continue };
-                    node.weight += size;
-                    node.loose += if is_pinned { 0 } else { size };
-                }
+                add_replicas(&mut nodes, &places, size, spans_racks);
                 if is_exempt {
                     continue;
                 }
                 (ruled_partitions, ruled_bytes) = (ruled_partitions + 1, ruled_bytes + bytes);
+                let writes = i128::from(sizes.traffic(now).unwrap_or(0));
+                ruled_writes += writes;
                 for at in
                     &*matching.entry(now.partition).or_insert_with(|| demands_of(&demands, now.partition))
                 {
@@ -208,6 +210,7 @@ impl Survey {
                     demand.exposure.part += 1;
                     demand.replicas += target.len() as i128;
                     demand.bytes += bytes;
+                    demand.writes += writes;
                     demand.topics += u64::from(core::mem::replace(last_topic, number) != number);
                     demand.weight += size * target.len() as i128;
                     demand.in_each_rack += if spans_racks { size } else { 0 };
@@ -237,6 +240,7 @@ impl Survey {
             ruled_topics: ruled().filter(|topic| !topic.partitions.is_empty()).count() as u64,
             ruled_partitions,
             ruled_bytes,
+            ruled_writes,
             pod_factor: ruled()
                 .map(largest_factor)
                 .max()
@@ -336,6 +340,16 @@ fn assume_capacities(nodes: &mut [Node], weight: i128) {
     let typical = known.iter().sum::<i128>().checked_div(known.len() as i128).unwrap_or(weight);
     for node in nodes {
         node.space = node.disk.unwrap_or((node.weight, typical));
+    }
+}
+
+/// Adds the replicas of one partition to the nodes at these indexes.
+fn add_replicas(nodes: &mut [Node], places: &[usize], size: i128, spans_racks: bool) {
+    for place in places {
+        let is_pinned = spans_racks && is_alone_in_rack(nodes, places, *place);
+        let Some(node) = nodes.get_mut(*place) else { continue };
+        node.weight += size;
+        node.loose += if is_pinned { 0 } else { size };
     }
 }
 

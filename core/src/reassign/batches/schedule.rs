@@ -14,7 +14,7 @@ use alloc::{
 
 use super::limits::BatchLimits;
 use crate::{
-    analysis::{Ledger, Severity, Transfer},
+    analysis::{Ledger, Severity, ThrottleUse, Transfer},
     cluster::BrokerId,
     reassign::urgency::Urgency,
 };
@@ -31,6 +31,7 @@ pub(super) struct Job {
     pub(super) urgency: Urgency,
     pub(super) sender: Option<BrokerId>,
     pub(super) transfer: Transfer,
+    pub(super) writes: ThrottleUse,
 }
 
 /// One direction of a broker's network: its id, and whether it sends.
@@ -67,6 +68,7 @@ pub(super) struct Group<'j> {
     /// The bytes on the busiest link.
     duration: u64,
     is_closed: bool,
+    writes: ThrottleUse,
 }
 
 impl<'j> Group<'j> {
@@ -75,6 +77,7 @@ impl<'j> Group<'j> {
         limits
             .max_bytes
             .is_none_or(|most| !job.is_unknown() && self.bytes.saturating_add(job.bytes()) <= most)
+            && limits.throttle.is_none_or(|throttle| self.writes.has_room(&job.writes, throttle))
             && job.links().all(|(link, replicas, bytes)| {
                 let used = self.links.get(&link).copied().unwrap_or_default();
                 used.0 + replicas <= most && used.1.saturating_add(bytes) <= duration
@@ -83,6 +86,7 @@ impl<'j> Group<'j> {
 
     fn add(&mut self, job: &'j Job, limits: BatchLimits) {
         self.jobs.push(job);
+        self.writes.add(&job.writes);
         self.bytes = self.bytes.saturating_add(job.bytes());
         for (link, replicas, bytes) in job.links() {
             let used = self.links.entry(link).or_default();

@@ -9,14 +9,16 @@ use super::{
     schedule::{Group, Job, Schedule},
 };
 use crate::{
-    analysis::{CopyLoad, CopyMove, CopyRates, DiskLimits, Judge, Ledger, Sizes, Transfer, leader_of},
+    analysis::{
+        CopyLoad, CopyMove, CopyRates, DiskLimits, Judge, Ledger, Sizes, ThrottleUse, Transfer, leader_of,
+    },
     error::{Error, listed},
     reassign::{
         rollback::{current_of, way_back},
         urgency::Urgency,
     },
     sorting::OrderBy as _,
-    state::{ClusterState, LogDirs, PartitionState, Plan, PlanEntry, TopicState},
+    state::{ClusterState, LogDirs, PartitionState, Plan, PlanEntry, TopicState, missing},
     value::{Decimal, Note, NoteCode, brief},
 };
 
@@ -94,6 +96,7 @@ impl Splitter<'_> {
             is_late: limits.isolated.is_some_and(|turn| is_isolated(entry) == (turn == Turn::Last)),
             urgency: Urgency::of(topic, now, judge, min_isr),
             sender: leader_of(now, &now.replicas),
+            writes: ThrottleUse::of(now, &missing(&entry.replicas, &now.replicas), sizes.of(topic)),
             transfer: Transfer::new(sizes, topic, now, &entry.replicas),
         };
         let mut jobs: Vec<Job> = entries.iter().enumerate().map(job).collect();
@@ -125,16 +128,8 @@ impl Splitter<'_> {
             let message = "some partitions move out of the requested order, because they free disk space that others need";
             notes.push(Note::new(NoteCode::OrderChanged, message));
         }
-        let batches: Vec<_> =
+        let batches =
             groups.into_iter().map(|group| batch(group, &entries, sizes, limits.throttle)).collect();
-        let endless = batches.iter().filter(|it| it.bytes.is_some() && it.seconds.is_none()).count();
-        if endless > 0 && limits.throttle.is_some() {
-            let message = format!(
-                "{endless} of the batches would never finish, because new writes use the whole throttle; raise it, or \
-                 allow fewer moves per broker"
-            );
-            notes.push(Note::new(NoteCode::ThrottleTooLow, message));
-        }
         Ok((batches, notes, ledger))
     }
 }

@@ -20,8 +20,8 @@
 //!
 //! # Noise
 //! With write rates, the bytes are those written in a day, and differ in every measurement. A cautious run takes only
-//! the steps that would be improvements even if both loads were a little off. If that needs under half of the changes, most
-//! of them only follow the noise, and its result is used.
+//! the steps that would be improvements even if both loads were a little off. If that needs under a third of the changes,
+//! most of them only follow the noise, and its result is used.
 
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
@@ -105,8 +105,9 @@ pub(super) fn balance(leaders: &mut Leaders, spreads_all: bool, ignores_noise: b
     cap_sizes(leaders);
     let cautious = ignores_noise.then(|| leaders.clone());
     let changes = improve(leaders, spreads_all, 0);
-    if let Some(mut cautious) = cautious.filter(|_| changes > 0)
-        && improve(&mut cautious, spreads_all, NOISE) * 2 < changes
+    if let Some(mut cautious) = cautious
+        && changes > 0
+        && improve(&mut cautious, spreads_all, NOISE) * 3 < changes
     {
         *leaders = cautious;
     }

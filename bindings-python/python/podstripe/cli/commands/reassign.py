@@ -83,7 +83,7 @@ def _plan(
     **goal: Any,
 ) -> Result:
     """Calls a planner with the options of its goal. `moves` is whether replicas may move."""
-    from ..reports.reassign import is_withheld, write_plan_report
+    from ..reports.reassign import is_withheld, outruns_kafkas_tool, write_plan_report
     from ..reports.sections.findings import finding_lines
     from ..reports.sections.next_steps import kafka_recipe, recipe_lines
 
@@ -96,16 +96,19 @@ def _plan(
     if selection is not None:
         goal |= selection.arguments(cluster.brokers)
     if moves:
-        goal |= {"require_racks": True, **vars(options.limits)}
+        goal |= {"require_racks": True, "throttle": throttle or None, **vars(options.limits)}
     planned = planner(cluster, **goal, internal_topics=options.internal_topics)
     is_empty = not unbuilt(planned.plan, "partitions")
     impact = None if run.format or is_empty else cluster.impact(planned.plan, throttle=throttle)
     remarks = [] if run.format in (None, "--json") else finding_lines(planned)
     server = options.cluster.source.bootstrap_server
     limit = goal.get("max_disk_percent")
+    is_for_tool = run.format == "--reassignment-json" and not planned.counts["error"]
     if is_empty:
         remarks.append(planned.overview.headline + " (pass --partial to plan the rest)" * is_withheld(planned))
-    elif run.format == "--reassignment-json" and not planned.counts["error"] and has_own_stderr():
+    elif is_for_tool and throttle and outruns_kafkas_tool(cluster.impact(planned.plan, throttle=throttle)):
+        remarks.append("at this throttle, Kafka's tool would never finish; use a higher one, or apply or batches")
+    elif is_for_tool and has_own_stderr():
         recipe = kafka_recipe(str(run.output or "plan.json"), "rollback.json", throttle, planned.notes, server)
         remarks += ["to get the rollback: run this again with --rollback-json > rollback.json", *recipe_lines(recipe)]
     return Result(

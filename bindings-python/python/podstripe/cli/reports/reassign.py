@@ -44,7 +44,9 @@ def write_plan_report(
     write_problems(page, planned, list(dict.fromkeys([*planned.not_checked, *costs.not_checked])))
     for_apply = check_as_apply(cluster, planned, max_disk_percent)
     has_risks = needs_attention(overview, planned.counts)
-    end = rejection(page, for_apply, planned.causes) or apply_step(page, saved_as, server, has_risks=has_risks)
+    end = rejection(page, for_apply, planned.causes) or apply_step(
+        page, saved_as, server, has_risks=has_risks, measured_throttle=_measured_throttle(costs, throttle)
+    )
     write_brokers(page, cluster, planned.brokers, planned.disks, lines_below=len(end))
     if not page.is_brief:
         _write_progress(page, planned.progress)
@@ -52,6 +54,19 @@ def write_plan_report(
     if page.shows_all:
         write_recipe(page, kafka_recipe("reassign.json", "rollback.json", throttle, planned.notes, server), KAFKA_FILES)
     page.lines(end)
+
+
+def _measured_throttle(costs: Impact, throttle: int | None) -> int | None:
+    """Returns the given throttle, or a higher one if writes use it up. Returns `None` if no writes are known."""
+    if costs.time is None or costs.time.sufficient_throttle is None:
+        return None
+    is_too_low = any(finding.code == "THROTTLE_TOO_LOW" for finding in costs.findings)
+    return costs.time.sufficient_throttle if is_too_low else throttle
+
+
+def outruns_kafkas_tool(costs: Impact) -> bool:
+    """Returns whether writes use up the throttle if all moves start at once."""
+    return costs.time is not None and any(broker.seconds is None for broker in costs.time.per_broker)
 
 
 def is_withheld(planned: Reassigned) -> bool:

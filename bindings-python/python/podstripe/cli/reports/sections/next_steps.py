@@ -50,14 +50,22 @@ def apply_step(
     seed: int | None = None,
     creates: bool = False,
     has_risks: bool = False,
+    measured_throttle: int | None = None,
 ) -> list[Line]:
-    """Returns how to execute a plan. `saved_as` is its file, if it has one, and `seed` repeats a random plan."""
+    """Returns how to execute a plan. `saved_as` is its file, if it has one, and `seed` repeats a random plan.
+
+    `measured_throttle` is a throttle that is enough for the measured writes, if `apply` measures them too.
+    """
     # For `place`, a disk limit is only a preference.
     limits = [] if creates else ["--throttle", "--max-disk-percent"]
-    if not creates and is_typed("--throttle"):
-        limits.append("--measure-writes")
+    if measured_throttle is not None:
+        limits.remove("--throttle")
     repeated = ["--command-config", "--retiring", "--demoted", *limits, *RULE_OPTIONS]
     options = ["--bootstrap-server", server or "HOST:PORT", *typed_arguments(repeated, RULE_SWITCHES)]
+    if measured_throttle is not None:
+        megabytes, rest = divmod(measured_throttle, 10**6)
+        options += ["--throttle", str(measured_throttle) if rest else f"{megabytes}MB"]
+        options += typed_arguments(["--measure-writes"], ()) or ["--measure-writes", "1m"]
     sentence = "create it with" if creates else "execute the plan with"
     if saved_as is None:
         same = "" if seed is None or is_typed("--seed") or is_typed("--best-of") else f"--seed {seed} "

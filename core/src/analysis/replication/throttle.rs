@@ -2,19 +2,12 @@
 
 use alloc::{collections::BTreeMap, format, vec::Vec};
 
-use super::{
-    journal::{Run, Side},
-    survey::{Position, survey},
-};
+use super::copy_time::{CopyMove, Direction, MEGABYTE, sufficient_throttle, throttled_writes};
 use crate::{
-    analysis::{
-        CopyLoad, CopyMove, Finding, FindingCode, MEGABYTE, Severity, TopicSizes, leader_of, size_text,
-        throttled_writes,
-    },
+    analysis::{Finding, FindingCode, Severity, Sizes, TopicSizes, Topics, leader_of, located, size_text},
     cluster::BrokerId,
     error::{count_of, listed},
-    execute::observed::Observed,
-    state::{PartitionState, missing},
+    state::{ClusterState, PartitionState, Row, missing},
 };
 
 /// Moves run together only while their writes use at most one part in this many of a broker's throttle. The copies then
@@ -22,7 +15,7 @@ use crate::{
 const SHARED_PARTS: u64 = 4;
 
 /// Returns what remains to be copied to the `added` brokers.
-pub(super) fn copies_of(now: &PartitionState, added: &[BrokerId], sizes: TopicSizes<'_>) -> Vec<CopyMove> {
+pub(crate) fn copies_of(now: &PartitionState, added: &[BrokerId], sizes: TopicSizes<'_>) -> Vec<CopyMove> {
     let size = sizes.partition(now).unwrap_or(0);
     let copy = |&dest| CopyMove {
         leader: leader_of(now, &now.replicas).unwrap_or(dest),
@@ -33,37 +26,46 @@ pub(super) fn copies_of(now: &PartitionState, added: &[BrokerId], sizes: TopicSi
     added.iter().map(copy).collect()
 }
 
-/// Reports the moves that cannot finish under the run's throttle with `severity`, and those whose write rate is unknown.
-pub(super) fn check_throttle(run: &Run, observed: &Observed<'_>, severity: Severity) -> Vec<Finding> {
-    let Some(throttle) = run.throttle.filter(|_| observed.sizes.rates.is_some()) else { return Vec::new() };
+/// Reports the moves that cannot finish under a throttle with `severity`, and those whose write rate is unknown.
+/// Without any rates, it reports nothing.
+pub(crate) fn check_throttle(
+    rows: &[Row<'_>],
+    state: &ClusterState,
+    sizes: &Sizes,
+    throttle: Option<u64>,
+    severity: Severity,
+) -> Vec<Finding> {
+    let (Some(throttle), Some(_)) = (throttle, &sizes.rates) else { return Vec::new() };
+    let topics = Topics::named_in(rows, Some(state));
     let mut endless = Vec::new();
     let mut unknown = Vec::new();
-    let mut enough = None;
-    // A survey advances the marks, so it gets a copy.
-    for tracked in survey(&mut run.topics.clone(), observed) {
-        let added = missing(&tracked.entry.to, &tracked.entry.from);
-        let will_copy =
-            !added.is_empty() && matches!(tracked.position, Position::Pending | Position::Running);
-        let Some((topic, now)) = tracked.current.filter(|_| will_copy) else { continue };
-        let sizes = observed.sizes.of(topic);
-        let mut load = CopyLoad::default();
-        load.add(now, &copies_of(now, &added, sizes));
-        if sizes.write_rate(now).is_none() {
-            unknown.push(tracked.label());
-        } else if load.paced(throttle).is_none() {
-            endless.push(tracked.label());
-            enough = enough.max(load.sufficient_throttle());
+    let mut most_used = 0;
+    for row in rows {
+        let Some((topic, now)) = located(&topics, row) else { continue };
+        // A replica that is being added still has to catch up.
+        let copies = missing(row.replicas, &missing(&now.replicas, &now.adding)).len();
+        if copies == 0 {
+            continue;
+        }
+        let label = || format!("{}-{}", row.topic, row.partition);
+        match sizes.of(topic).write_rate(now).map(|rate| throttled_writes(now, copies, rate)) {
+            None => unknown.push(label()),
+            Some(used) if used >= throttle => {
+                endless.push(label());
+                most_used = most_used.max(used);
+            }
+            Some(_) => {}
         }
     }
     let mut findings = Vec::new();
-    if let Some(enough) = enough {
+    if !endless.is_empty() {
         let message = format!(
             "at {}/s, {} would never finish, because replicating new writes uses the whole throttle: {}; a throttle of \
              {}MB is enough",
             size_text(throttle.into()),
             count_of("move", endless.len()),
             listed(&endless),
-            enough.get() / MEGABYTE
+            sufficient_throttle(most_used.into()) / MEGABYTE
         );
         findings.push(Finding::new(FindingCode::ThrottleTooLow, severity, message));
     }
@@ -76,32 +78,34 @@ pub(super) fn check_throttle(run: &Run, observed: &Observed<'_>, severity: Sever
 }
 
 /// The bytes per second that the writes of moving partitions use of each broker's throttles.
-#[derive(Default)]
-pub(super) struct ThrottleUse(BTreeMap<(BrokerId, Side), u64>);
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ThrottleUse(BTreeMap<(BrokerId, Direction), u64>);
 
 impl ThrottleUse {
     /// Returns the use of one move. It is empty without write rates.
-    pub(super) fn of(now: &PartitionState, adds: &[BrokerId], sizes: TopicSizes<'_>) -> Self {
+    pub(crate) fn of(now: &PartitionState, adds: &[BrokerId], sizes: TopicSizes<'_>) -> Self {
         let mut own = BTreeMap::new();
-        if let Some(rates) = sizes.rates.filter(|_| !adds.is_empty()) {
+        if let Some(rates) = sizes.rates
+            && !adds.is_empty()
+        {
             let rate = rates.estimated(now.partition);
             let sent = throttled_writes(now, adds.len(), rate);
-            own.extend(leader_of(now, &now.replicas).map(|id| ((id, Side::Leader), sent)));
-            own.extend(adds.iter().map(|id| ((*id, Side::Follower), rate)));
+            own.extend(leader_of(now, &now.replicas).map(|id| ((id, Direction::Out), sent)));
+            own.extend(adds.iter().map(|id| ((*id, Direction::In), rate)));
         }
         Self(own)
     }
 
     /// Returns whether another move may start. However busy it is, it may run alone.
-    pub(super) fn has_room(&self, other: &Self, throttle: u64) -> bool {
+    pub(crate) fn has_room(&self, other: &Self, throttle: u64) -> bool {
         let fits = |(link, writes): (_, &u64)| {
             self.0.get(link).is_none_or(|used| used.saturating_add(*writes) <= throttle / SHARED_PARTS)
         };
         other.0.iter().all(fits)
     }
 
-    pub(super) fn add(&mut self, other: Self) {
-        for (link, writes) in other.0 {
+    pub(crate) fn add(&mut self, other: &Self) {
+        for (&link, &writes) in &other.0 {
             let used = self.0.entry(link).or_default();
             *used = used.saturating_add(writes);
         }
