@@ -112,6 +112,21 @@ def test_a_plan_names_the_neighbour_whose_data_doubles():
     assert "side effect" not in str(cluster.change_replication_factor(6))
 
 
+@pytest.mark.parametrize(("use", "fits"), [(0.47, True), (0.55, False)])
+def test_a_higher_disk_limit_is_suggested_only_if_the_plan_then_fits(use, fits):
+    saved(with_use(placed_by_kafka((2, 2, 2)), use))
+    printed = podstripe("drain", *SOURCE, "--broker-list", 1).out
+    assert "apply would reject this plan" in printed
+    assert ("--max-disk-percent" in printed) == fits
+
+
+def test_a_drain_says_why_more_leaders_change_than_the_broker_had():
+    stock = placed_by_kafka((4, 4, 4), use=0.3)
+    planned = saved(stock).drain([1])
+    led = sum(replicas[0] == 1 for replicas, _ in stock.rows.values())
+    assert f", {planned.summary.preferred_leader_changes - led} of them to even out the load" in str(planned)
+
+
 def test_a_plan_says_when_a_rack_failure_would_stop_more_writes():
     stock = placed_by_kafka((3, 3, 3), use=0.3)
     text = str(saved(stock).drain(rack="a"))

@@ -1,6 +1,6 @@
 //! How many replicas the partitions of a topic have.
 
-use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, format, string::String, vec::Vec};
 use core::fmt::{Display, Formatter, Result};
 
 use super::{PartitionState, TopicState, missing};
@@ -28,6 +28,17 @@ impl ReplicaCounts {
     #[must_use]
     pub fn lowest(&self) -> Option<usize> {
         self.0.first().map(|(count, _)| *count)
+    }
+
+    /// Returns the counts as in `2 in partition 1; 3 in partitions 0, 2`.
+    pub(crate) fn in_words(&self) -> String {
+        let mut parts = Vec::new();
+        for group in self.0.chunk_by(|left, right| left.0 == right.0) {
+            let count = group.first().map_or(0, |first| first.0);
+            let noun = if group.len() == 1 { "partition" } else { "partitions" };
+            parts.push(format!("{count} in {noun} {}", listed(group.iter().map(|(_, id)| id))));
+        }
+        parts.join("; ")
     }
 }
 

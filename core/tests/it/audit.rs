@@ -367,7 +367,7 @@ fn three_brokers_down_are_seen_in_every_partition() {
             "broker 5 is fenced; it has 5 replicas, starting with orders-0",
         ]
     );
-    let mixed = "orders: partitions have different numbers of replicas, {2: [2], 3: [0, 1, 3, 4, 5]}";
+    let mixed = "orders: partitions have different numbers of replicas: 2 in partition 2; 3 in partitions 0, 1, 3, 4, 5";
     assert_eq!(messages(&answer, "MIXED_REPLICATION_FACTORS"), [mixed]);
 
     // The same five that `--under-min-isr-partitions` lists. Without the configs, the cluster's setting is asked for.
@@ -395,10 +395,10 @@ fn a_moving_partition_is_judged_as_what_it_will_be() {
         "orders-0: being reassigned; the target assignment was checked"
     );
     assert_eq!(findings(&answer, "REASSIGNMENT_IN_FLIGHT")[1]["brokers"], json!([3, 4]));
-    let counts = "{2: [2], 3: [0, 3, 4, 5], 4: [1]}";
-    let mixed = format!("orders: partitions have different numbers of replicas, {counts}");
+    let counts = "2 in partition 2; 3 in partitions 0, 3, 4, 5; 4 in partition 1";
+    let mixed = format!("orders: partitions have different numbers of replicas: {counts}");
     assert_eq!(messages(&answer, "MIXED_REPLICATION_FACTORS"), [mixed]);
-    let wanted = format!("orders: expected 3 replicas; partitions by number of replicas: {counts}");
+    let wanted = format!("orders: expected 3 replicas, but found {counts}");
     assert_eq!(messages(&answer, "REPLICATION_FACTOR"), [wanted]);
     // orders-0 is [0,1,2] then and orders-1 [1,2,3,4]: 3 + 4 + 2 + 3 + 3 + 3.
     let total: i64 = load(&answer).iter().map(|[_, _, replicas]| replicas).sum();

@@ -45,6 +45,9 @@ pub struct BusiestLeader {
     /// The bytes per second that are written to its partitions, if brokers are compared by write rates.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub write_rate: Option<Decimal>,
+    /// Whether a rule divides the brokers, so that the mean is not that of the cluster.
+    #[serde(skip)]
+    is_within_pod: bool,
 }
 
 impl BusiestLeader {
@@ -53,15 +56,16 @@ impl BusiestLeader {
         ratio_text(percent_tenths(&self.percent_of_mean), 1000)
     }
 
-    /// Returns what was compared.
-    pub(crate) const fn measure(&self) -> &'static str {
-        if self.write_rate.is_some() {
+    /// Returns what its load was compared with.
+    pub(crate) fn average(&self) -> String {
+        let measure = if self.write_rate.is_some() {
             "write rate"
         } else if self.bytes.is_some() {
             "amount of data"
         } else {
             "count"
-        }
+        };
+        format!("{} average {measure}", if self.is_within_pod { "its pod's" } else { "the" })
     }
 }
 
@@ -80,7 +84,7 @@ pub(crate) struct Leadership<'a> {
     judge: &'a Judge<'a>,
     current: Vec<Led>,
     preferred: Vec<Led>,
-    /// The topics that have sizes or rates, and that `balance_leaders` changes.
+    /// The topics that have sizes or rates, and that `balance_leaders` changes. Internal ones count only with rates.
     topics: Vec<&'a TopicState>,
     /// The preferred leader of each of their partitions. This is much faster to search than the partitions are.
     firsts: Vec<BrokerId>,
@@ -103,7 +107,7 @@ impl<'a> Leadership<'a> {
             count(&mut self.current, index.place(leader), load, 1);
             count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), load, 1);
         }
-        if (!sizes.is_empty() || sizes.rates.is_some()) && !is_internal(&topic.name) {
+        if sizes.has_traffic() || (!sizes.is_empty() && !is_internal(&topic.name)) {
             self.topics.push(topic);
             self.firsts
                 .extend(topic.partitions.iter().map(|now| now.replicas.first().copied().unwrap_or(-1)));
@@ -153,6 +157,7 @@ impl<'a> Leadership<'a> {
             percent_of_mean: Share::of_wide(level, FAIR).percent(),
             sizes_unknown,
             write_rate: written.map(|_| writes.into()),
+            is_within_pod: !self.judge.eligibility().active_rules().is_empty(),
         })
     }
 
@@ -163,33 +168,65 @@ impl<'a> Leadership<'a> {
             None => (estimated_bytes(&self.preferred)?, "data"),
         };
         let loads = self.ranked(&bytes);
-        let mut busy = loads.iter().take(MOST_BROKERS).take_while(|it| it.level >= TOO_BUSY);
-        let hot = busy
-            .find(|it| self.judge.takes_leaders(it.broker) && self.can_relieve(it, bytes.clone(), cluster))?;
-        let message = format!(
-            "broker {} is the preferred leader of {} times as much {amount} as the average broker",
-            hot.broker,
-            ratio_text(hot.level, FAIR)
-        );
-        Some(Finding::new(FindingCode::HotLeader, Severity::Info, message).with_brokers([hot.broker].into()))
+        for hot in loads.iter().take(MOST_BROKERS).take_while(|it| it.level >= TOO_BUSY) {
+            if !self.judge.takes_leaders(hot.broker) {
+                continue;
+            }
+            let message = format!(
+                "broker {} is the preferred leader of {} times as much {amount} as the average broker",
+                hot.broker,
+                ratio_text(hot.level, FAIR)
+            );
+            let finding = Finding::new(FindingCode::HotLeader, Severity::Info, message)
+                .with_brokers([hot.broker].into());
+            if self.can_relieve(hot, bytes.clone(), cluster, false) {
+                return Some(finding);
+            }
+            // With an internal topic in its finding, the remedy includes the internal topics.
+            if let Some(topic) = self.busiest_internal_topic(hot.broker, cluster)
+                && self.can_relieve(hot, bytes.clone(), cluster, true)
+            {
+                return Some(finding.with_topic(&topic.name));
+            }
+        }
+        None
+    }
+
+    fn busiest_internal_topic(&self, broker: BrokerId, cluster: Relief<'_>) -> Option<&'a TopicState> {
+        let led_writes = |topic: &&TopicState| -> u64 {
+            let led = topic.partitions.iter().filter(|now| now.replicas.first() == Some(&broker));
+            led.filter_map(|now| cluster.sizes.of(topic).traffic(now)).sum()
+        };
+        self.topics.iter().copied().filter(|topic| is_internal(&topic.name)).max_by_key(led_writes)
     }
 
     /// Returns whether half of a broker's surplus can go to other replicas, none of which ends up above that.
-    fn can_relieve(&self, load: &Load, mut bytes: Vec<i128>, cluster: Relief<'_>) -> bool {
+    fn can_relieve(
+        &self,
+        load: &Load,
+        mut bytes: Vec<i128>,
+        cluster: Relief<'_>,
+        moves_internal: bool,
+    ) -> bool {
         let mut own = bytes.get(load.at).copied().unwrap_or(0);
         let goal = own.midpoint(load.mean);
         let mut led = Vec::new();
         let mut firsts = self.firsts.iter();
         for topic in &self.topics {
             for (now, first) in topic.partitions.iter().zip(&mut firsts) {
-                if *first == load.broker && cluster.is_free(topic, now) {
+                if *first == load.broker
+                    && (moves_internal || !is_internal(&topic.name))
+                    && cluster.is_free(topic, now)
+                {
                     led.extend(cluster.sizes.of(topic).leader_load(now).map(|size| (i128::from(size), now)));
                 }
             }
         }
-        let capacity = cluster.ledger.usage(load.broker).and_then(|(_, capacity)| capacity);
         // The size of a disk says nothing about how much traffic is negligible.
-        let capacity = capacity.filter(|_| cluster.sizes.traffic().is_none());
+        let capacity = match cluster.sizes.traffic() {
+            Some(_) => None,
+            None => cluster.ledger.usage(load.broker).and_then(|(_, capacity)| capacity),
+        };
         if own - load.mean <= tiny_bytes(capacity, led.len() as i128) {
             return false;
         }

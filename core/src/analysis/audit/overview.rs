@@ -97,16 +97,16 @@ impl Audit {
         };
         let tenths = percent_tenths(&leader.percent_of_mean);
         let text = format!(
-            "broker {} now leads {} times the average {}: {}",
+            "broker {} now leads {} times {}: {}",
             leader.broker,
             leader.times_mean(),
-            leader.measure(),
+            leader.average(),
             count_of("partition", leader.partitions)
         );
         // These findings explain a busy leader, but may also occur without one.
         let codes = [FindingCode::HotLeader, FindingCode::LeaderSkew, FindingCode::LeadersNotPreferred];
         let is_busy = tenths * FAIR >= TOO_BUSY * 1000;
-        let severity = self.severity(&codes).filter(|_| is_busy);
+        let severity = if is_busy { self.severity(&codes) } else { None };
         if let Some(rate) = leader.write_rate {
             return OverviewLine::new(LABEL, format!("{text}, {}/s", size_text(rate.get()))).marked(severity);
         }

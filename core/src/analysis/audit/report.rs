@@ -397,10 +397,7 @@ fn other_factor(topic: &str, wanted: usize, counts: &ReplicaCounts) -> Finding {
     Finding::new(
         FindingCode::ReplicationFactor,
         Severity::Warning,
-        format!(
-            "{topic}: expected {}; partitions by number of replicas: {counts}",
-            count_of("replica", wanted)
-        ),
+        format!("{topic}: expected {}, but found {}", count_of("replica", wanted), counts.in_words()),
     )
     .with_topic(topic)
 }

@@ -201,7 +201,7 @@ pub(crate) fn mixed_factors(topic: &str, counts: &ReplicaCounts, findings: &mut 
         let finding = Finding::new(
             FindingCode::MixedReplicationFactors,
             Severity::Warning,
-            format_args!("{topic}: partitions have different numbers of replicas, {counts}"),
+            format_args!("{topic}: partitions have different numbers of replicas: {}", counts.in_words()),
         );
         findings.push(finding.with_topic(topic));
     }

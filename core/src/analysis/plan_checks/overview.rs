@@ -5,7 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::diff::{BrokerChange, DiffSummary};
 use crate::{
     analysis::{
-        BrokerDisk, Judge, Leadership, OverviewLine, Severity, Sizes, Topics,
+        BrokerDisk, BusiestLeader, Judge, Leadership, OverviewLine, Severity, Sizes, Topics,
         fair_share::tolerance::{FAIR, FAR_ABOVE, tiny_bytes},
         located, percent_tenths,
         redundancy::added_rack_outage,
@@ -15,6 +15,7 @@ use crate::{
     error::{count_of, named},
     sorting::OrderBy as _,
     state::{ClusterState, PlanGoal, Row, missing},
+    value::Decimal,
     value::brief,
 };
 
@@ -50,7 +51,7 @@ impl PlanEffect<'_> {
         [
             self.copies(&topics),
             OverviewLine::removals(self.summary.replicas_removed, self.summary.replicas_added),
-            OverviewLine::preferred_leaders(self.summary.preferred_leader_changes),
+            self.leaders(&topics),
             self.busiest_leader(&topics),
             self.fullest_disk(),
             self.side_effect(),
@@ -59,6 +60,24 @@ impl PlanEffect<'_> {
         .into_iter()
         .flatten()
         .collect()
+    }
+
+    /// A drain also reorders the partitions that it moves, so more leaders change than its brokers had.
+    fn leaders(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
+        let line = OverviewLine::preferred_leaders(self.summary.preferred_leader_changes)?;
+        if self.goal.empties.is_empty() {
+            return Some(line);
+        }
+        let keeps_old_leader_as_follower = |row: &&Row<'_>| {
+            let old = located(topics, row).and_then(|(_, now)| now.target().first().copied());
+            row.replicas.iter().skip(1).any(|id| Some(*id) == old)
+        };
+        Some(match self.rows.iter().filter(keeps_old_leader_as_follower).count() {
+            0 => line,
+            count => {
+                OverviewLine::new(line.label, format!("{}, {count} of them to even out the load", line.text))
+            }
+        })
     }
 
     fn copies(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
@@ -112,17 +131,20 @@ impl PlanEffect<'_> {
         leadership.set_judge(&with_goal);
         let after = leadership.busiest_preferred()?;
         let text = format!(
-            "{} times the average {} now (broker {}), and {} afterwards (broker {})",
+            "{} times {} now (broker {}), and {} afterwards (broker {})",
             before.times_mean(),
-            before.measure(),
+            before.average(),
             before.broker,
             after.times_mean(),
             after.broker
         );
         let is_far_worse = percent_tenths(&after.percent_of_mean) * FAIR
             > percent_tenths(&before.percent_of_mean) * FAR_ABOVE;
-        if self.summary.partitions_with_data_move > 0 && is_far_worse {
-            let text = format!("{text}; balance the leaders after this plan");
+        // A broker of a small pod may be far above its pod's mean, and still have little to do.
+        let rate = |leader: &BusiestLeader| leader.write_rate.map(Decimal::get);
+        if is_far_worse && rate(&after) > rate(&before) {
+            let moves_data = self.summary.partitions_with_data_move > 0;
+            let text = if moves_data { format!("{text}; balance the leaders after this plan") } else { text };
             return Some(OverviewLine::new("busiest leader", text).marked(Some(Severity::Info)));
         }
         (before.times_mean() != after.times_mean()).then(|| OverviewLine::new("busiest leader", text))

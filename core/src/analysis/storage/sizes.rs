@@ -60,6 +60,11 @@ impl<'s> TopicSizes<'s> {
         self.rates?.measured(now.partition)
     }
 
+    /// Returns whether brokers can be compared by their write rates.
+    pub(crate) fn has_traffic(self) -> bool {
+        self.all.traffic().is_some()
+    }
+
     /// Returns the write rate of a partition or its estimate, if brokers can be compared by their rates.
     pub(crate) fn traffic(self, now: &PartitionState) -> Option<u64> {
         self.all.traffic().and(self.rates).map(|rates| rates.estimated(now.partition))

@@ -91,11 +91,13 @@ def rejection(page: Page, for_apply: Validation | None, shown: Sequence[Cause]) 
     if not errors:
         return []
     codes: dict[str, str] = {it.code: it.code for it in shown}
+    # The plan's own limit is the whole disk, or one that the user chose.
+    can_consent = "DISK_FULL" not in codes and all(it.code in CONSENT for it in errors)
     if "DISK_NEARLY_FULL" in codes:
         codes.setdefault("DISK_FULL", "DISK_NEARLY_FULL")
     reasons = ", ".join(codes.get(it.code, f"{it.code} ({it.message})") for it in errors)
     sentence = f"apply would reject this plan, so resolve {reasons} and plan again"
-    if all(it.code in CONSENT for it in errors):
+    if can_consent:
         sentence += f". Or give apply {', and '.join(CONSENT[it.code] for it in errors)}"
     return next_step(page, sentence)
 
