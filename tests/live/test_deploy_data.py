@@ -88,6 +88,23 @@ def test_no_record_is_lost_with_kafkas_default_delays_and_unreadable_configs(she
 
 
 @pytest.mark.slow
+def test_an_undo_elects_no_replica_that_has_expired_records_of_a_compacted_topic(shell):
+    shell.create_striped("prices", 20, "cleanup.policy=compact,delete")
+    writer = Writer(shell.cluster.bootstrap, [])
+    for key in range(100):
+        writer.producer.produce("prices", str(key), str(key), partition=9)
+    writer.flush()
+    build = build_with(SHORT_RETENTION)
+    deploy(shell, build, QUICK, 130, interrupts=is_held)
+    first_segment = shell.cluster.log_dirs(4)[0] / f"prices-9/{0:020}.log"
+    until("broker 4 has deleted the records", lambda: not first_segment.exists())
+    steps, _, _ = deploy(shell, build, "--cancel", 0)
+    assert comparison_of(steps[-1])["lost"] == [{"broker": 4, "topic": "prices", "partition": 9}]
+    shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
+    assert count(shell.cluster.bootstrap, "prices", 20) == {("prices", 9): 100}
+
+
+@pytest.mark.slow
 def test_apply_warns_of_a_future_leader_with_a_shorter_retention(shell):
     shell.create_striped("orders", 20)
     shell.cluster.install({5: {"log.retention.hours": "24"}})

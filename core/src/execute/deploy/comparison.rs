@@ -169,12 +169,34 @@ impl Turn<'_, '_> {
         .then(|| "waiting for the start offsets of the replicas".into())
     }
 
+    /// Names a reassignment in which Kafka would elect one of these brokers, whatever its new build does to the data.
+    /// An undo is a repair, and does not wait for it.
+    fn unprotected_move(&self, ids: &[BrokerId], history: &History) -> Option<String> {
+        if self.deployment.state.is_undoing() {
+            return None;
+        }
+        self.observed.partitions().find_map(|(topic, now)| {
+            let first = now.replicas.first().filter(|id| ids.contains(id))?;
+            (now.is_moving() && !history.accepts_loss(&topic.name)).then(|| {
+                format!(
+                    "{}-{} is being reassigned, so broker {first} could not be kept from leading it with a bad build; \
+                     let the reassignment finish, or cancel it",
+                    brief(&topic.name),
+                    now.partition
+                )
+            })
+        })
+    }
+
     /// Explains why these brokers may not restart yet, if they may not.
     pub(super) fn unprepared(&mut self, ids: &[BrokerId]) -> Option<String> {
         let history = self.deployment.history.as_ref()?;
         if !self.deployment.state.is_undoing() && !ids.iter().all(|id| history.knows(*id, self.request.now)) {
             self.deployment.upcoming = ids.into();
             return Some(format!("reading the configs and replicas of {} before the restart", named(ids)));
+        }
+        if let Some(reason) = self.unprotected_move(ids, history) {
+            return Some(reason);
         }
         let trusts = Trusts::new(self.deployment);
         self.observed.partitions().find_map(|(topic, now)| {

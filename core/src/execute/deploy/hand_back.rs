@@ -31,6 +31,7 @@ pub(super) fn hand_back(
         return None;
     }
     let (mut brokers, mut reordered, mut not_helped) = (BTreeSet::new(), 0_u32, Vec::new());
+    let mut moving = Vec::new();
     for (topic, now) in observed.partitions() {
         let entry = deployment.reordered.get(&topic.name).and_then(|it| it.get(&now.partition));
         let is_reordered = entry.is_some_and(|it| it.original != now.replicas && !now.is_moving());
@@ -47,7 +48,8 @@ pub(super) fn hand_back(
             }
         }
         if is_exposed {
-            not_helped.push(format!("{}-{}", brief(&topic.name), now.partition));
+            let list = if now.is_moving() { &mut moving } else { &mut not_helped };
+            list.push(format!("{}-{}", brief(&topic.name), now.partition));
         }
     }
     if brokers.is_empty() && (!is_final || reordered == 0) {
@@ -73,6 +75,13 @@ pub(super) fn hand_back(
         };
         parts.push(format!("could not hand back {}: {reason}", listed(&not_helped)));
     }
+    if !moving.is_empty() {
+        parts.push(format!(
+            "could not hand back {}: cancel the reassignment in progress, or Kafka may elect a broker that must not lead",
+            listed(&moving)
+        ));
+    }
+    not_helped.append(&mut moving);
     not_helped.truncate(MAX_NAMED);
     Some(HandBack { brokers, reordered, not_helped, message: parts.join("; ") })
 }

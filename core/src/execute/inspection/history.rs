@@ -14,13 +14,13 @@ use super::{
     logs::Logs,
     reading::{InspectedBroker, Inspection},
     restart::{Restart, Restarts},
-    retention::{Permitted, Retentions},
+    retention::{Permitted, Retentions, Shortened},
     work::InspectionWork,
 };
 use crate::{
     cluster::{BrokerId, Rack},
     execute::observed::Observed,
-    state::BROKER_RACK,
+    state::{BROKER_RACK, CLEANUP_POLICY, RETENTION_BYTES, RETENTION_MILLIS},
 };
 
 /// The name that accepts lost records in every topic. With a colon and a topic, it accepts them in that one.
@@ -179,6 +179,25 @@ impl History {
         })
     }
 
+    /// Returns the defaults that now delete records sooner, and are not accepted.
+    fn shortened(&self) -> Vec<Shortened> {
+        let inherited = [
+            (RETENTION_TIME, RETENTION_MILLIS),
+            (RETENTION_SIZE, RETENTION_BYTES),
+            (CLEANUP, CLEANUP_POLICY),
+        ];
+        let mut found = Vec::new();
+        for broker in self.current.brokers() {
+            for (guard, config) in &inherited {
+                if !guard.is_among(&self.accepted) && self.violations(broker).any(|it| it.name == guard.name)
+                {
+                    found.push(Shortened { broker, config });
+                }
+            }
+        }
+        found
+    }
+
     /// Takes the answers since the previous step. Only a new build has to wait for its first retention run.
     pub(in crate::execute) fn take(
         &mut self,
@@ -202,6 +221,8 @@ impl History {
         let at = inspection.at_millis / 1000;
         let described = || inspection.brokers.iter().filter(|it| it.configs.is_some() || it.is_denied);
         let is_first = self.former.brokers().next().is_none();
+        // This round may show that a default is restored. What it has deleted until then still counts.
+        let shortened = self.shortened();
         for broker in described() {
             let was_endangering = self.is_endangering(broker.broker);
             self.take_configs(broker, inspection.at_millis, observed);
@@ -214,7 +235,8 @@ impl History {
             }
         }
         let watched: Vec<BrokerId> = self.watched.keys().copied().collect();
-        let retentions = self.retentions();
+        let mut retentions = self.retentions();
+        retentions.shortened = shortened;
         if is_first && retentions.is_uneven() {
             // This round has searched under the defaults of whichever broker gave the snapshot.
             return;
@@ -323,7 +345,8 @@ impl History {
         self.watched = watched.map(|id| (id, self.watched.get(&id).copied().unwrap_or(now))).collect();
         let watched: Vec<BrokerId> = self.watched.keys().copied().collect();
         self.remembered.retain(|id, _| watched.contains(id));
-        let retentions = self.retentions();
+        let mut retentions = self.retentions();
+        retentions.shortened = self.shortened();
         let topics = self.logs.plan(observed, &retentions, &watched, now.saturating_mul(1000));
         let count: usize = topics.iter().map(|it| it.partitions.len()).sum();
         self.interval = INTERVAL_SECONDS + count as u64 / PARTITIONS_PER_SECOND;

@@ -13,7 +13,8 @@
 //!
 //! Kafka searches by timestamp only in the first segment that is new enough, which compaction or a deletion can leave
 //! without records. An empty search therefore proves nothing. If records never expire, the leader's start takes the place
-//! of the witness. Otherwise the report says that the topic is not checked.
+//! of the witness. Otherwise the report says that the topic is not checked. Only a broker that has run with a shorter
+//! retention must then still start no later than its leader.
 //!
 //! A replica that has the witness, but is much smaller than another or than its former self, has lost a later segment.
 //!
@@ -106,6 +107,8 @@ pub(super) struct Answers<'a> {
     pub(super) is_purged: bool,
     /// The brokers that have run with another cleanup policy. Any shortfall of theirs is a loss.
     pub(super) distrusted: &'a BTreeSet<BrokerId>,
+    /// The brokers that have run with a shorter retention for this topic until this round.
+    pub(super) shortened: &'a [BrokerId],
     pub(super) at_millis: u64,
 }
 
@@ -309,7 +312,13 @@ impl Log {
         if is_lost && former == Former::default() && self.earlier_loss(broker, answers).is_some() {
             return;
         }
-        let evidence = match self.kept_offset(answers.retention, Some(leader_start)) {
+        let mut kept = self.kept_offset(answers.retention, Some(leader_start));
+        // A suspicion is confirmed in the next round, when the shorter retention may no longer be known.
+        let is_suspect = answers.shortened.contains(&broker) || self.suspected.contains(&broker);
+        if is_suspect && !self.has_witness(answers.retention, answers.at_millis) {
+            kept = Some(leader_start);
+        }
+        let evidence = match kept {
             _ if answers.is_full(broker) || answers.is_purged && !is_lost => None,
             Some(kept) if start > kept.max(former.start).max(leader_start) => {
                 Some(format!("its log starts at offset {start}, and the leader's at {leader_start}"))

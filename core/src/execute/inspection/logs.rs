@@ -71,17 +71,20 @@ const fn leader_of(now: &PartitionState) -> Option<BrokerId> {
     }
 }
 
-/// Returns the limits of a topic that is to be inspected. A topic with a known loss is, whatever its configs become.
+/// Returns the limits of a topic that is to be inspected. Whatever its configs, a topic is inspected if it has a known
+/// or suspected loss, or if a broker has shortened its default.
 fn retention_of(
     topic: &TopicState,
     logs: Option<&TopicLogs>,
     retentions: &Retentions,
     observed: &Observed<'_>,
 ) -> Option<Retention> {
-    let has_loss = logs.is_some_and(|it| it.partitions.values().any(|log| !log.lost.is_empty()));
-    retentions
-        .of(topic, None, observed)
-        .or((has_loss && topic.configs.is_some()).then_some(Retention::UNKNOWN))
+    retentions.of(topic, None, observed).or_else(|| {
+        let mut partitions = logs.iter().flat_map(|it| it.partitions.values());
+        let is_at_risk = partitions.any(|log| !log.lost.is_empty() || !log.suspected.is_empty())
+            || !retentions.shortened_on(topic, observed).is_empty();
+        (is_at_risk && topic.configs.is_some()).then_some(Retention::UNKNOWN)
+    })
 }
 
 impl Logs {
@@ -208,6 +211,7 @@ impl Logs {
             };
             let Some(retention) = retention_of(topic, Some(logs), retentions, observed) else { continue };
             logs.is_purged |= topic.is_purged_by_streams();
+            let shortened = &retentions.shortened_on(topic, observed);
             for (id, log) in &mut logs.partitions {
                 let Some((now, leader)) = partition(topic, *id).and_then(|now| Some((now, leader_of(now)?)))
                 else {
@@ -215,8 +219,15 @@ impl Logs {
                 };
                 let retention = retentions.of(topic, Some(leader), observed).unwrap_or(retention);
                 let replicas = rows.remove(&(name.as_str(), *id)).unwrap_or_default();
-                let answers =
-                    Answers { replicas, leader, retention, is_purged: logs.is_purged, distrusted, at_millis };
+                let answers = Answers {
+                    replicas,
+                    leader,
+                    retention,
+                    is_purged: logs.is_purged,
+                    distrusted,
+                    shortened,
+                    at_millis,
+                };
                 let is_restarted = |id: &BrokerId| restarts.get(id).is_some_and(|it| *it != Restart::Started);
                 if is_restarted(&leader) && !restarts.get(&leader).is_some_and(|it| it.is_back(at_millis)) {
                     // Its new configs, which may explain a deletion, are not known yet.

@@ -112,7 +112,7 @@ impl History {
         }
     }
 
-    fn accepts_loss(&self, topic: &str) -> bool {
+    pub(in crate::execute) fn accepts_loss(&self, topic: &str) -> bool {
         accepts_loss_in(&self.accepted, topic)
     }
 

@@ -132,8 +132,17 @@ impl Defaults {
     }
 }
 
+/// A broker whose default deletes records sooner than before its restart, without the user's consent.
+#[derive(Clone, Copy)]
+pub(super) struct Shortened {
+    pub(super) broker: BrokerId,
+    /// The topic config that inherits the default.
+    pub(super) config: &'static str,
+}
+
 /// Answers what each topic must keep.
 pub(super) struct Retentions {
+    pub(super) shortened: Vec<Shortened>,
     millis: Defaults,
     bytes: Defaults,
     has_other_policy: bool,
@@ -142,6 +151,7 @@ pub(super) struct Retentions {
 impl Retentions {
     pub(super) fn new(permitted: Permitted<'_>) -> Self {
         Self {
+            shortened: Vec::new(),
             millis: Defaults::new(&RETENTION_TIME, permitted),
             bytes: Defaults::new(&RETENTION_SIZE, permitted),
             has_other_policy: CLEANUP.is_among(permitted.accepted)
@@ -159,6 +169,13 @@ impl Retentions {
             is_denied: false,
             has_other_policy: false,
         })
+    }
+
+    /// Returns the brokers whose shortened default may apply to a topic.
+    pub(super) fn shortened_on(&self, topic: &TopicState, observed: &Observed<'_>) -> Vec<BrokerId> {
+        let applies =
+            |it: &&Shortened| topic.name != PROBE_TOPIC && observed.inherits(topic, it.config) != Some(false);
+        self.shortened.iter().filter(applies).map(|it| it.broker).collect()
     }
 
     /// Returns whether the brokers have different defaults.

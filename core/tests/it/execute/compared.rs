@@ -30,6 +30,13 @@ pub(super) fn deleting(deployer: &mut Deployer) {
     }
 }
 
+/// Shows a reassignment of `t-3` that keeps broker 4 first, and never finishes.
+fn reassigning(deployer: &mut Deployer) {
+    let now = &mut deployer.request.cluster.topics.as_mut().unwrap().topics[0].partitions[3];
+    now.replicas = vec![4, 5, 1, 6];
+    (now.adding, now.removing) = (vec![1], vec![6]);
+}
+
 fn comparison(step: &DeployStep) -> &BrokerComparison {
     step.comparison.as_ref().unwrap()
 }
@@ -222,6 +229,49 @@ fn a_replica_that_has_lost_records_is_not_elected_until_it_is_rebuilt() {
         assert_eq!(deployer.finish().hand_back, None);
         assert_eq!(deployer.kafka.replicas("t"), Deployer::new().kafka.replicas("t"));
     }
+}
+
+#[test]
+fn after_a_shorter_retention_an_undo_elects_no_cut_replica_of_a_topic_without_a_witness() {
+    for (is_opaque, deletes) in [(true, true), (false, true), (true, false)] {
+        let mut deployer = changing(SHORT);
+        if is_opaque {
+            deployer.brokers.topic_configs = &[("cleanup.policy", "compact,delete")];
+        } else {
+            deployer.brokers.hides_records_of = Some(3);
+        }
+        deployer.until(|step| step.message.starts_with("held"));
+        deployer.crash();
+        if deletes {
+            deleting(&mut deployer);
+        }
+        deployer.request.cancel = true;
+        assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+        deployer.tick();
+        assert_eq!(deployer.kafka.replicas("t")[3], if deletes { [5, 6, 4] } else { [4, 5, 6] });
+        assert_eq!(deployer.brokers.log("t", 3, 5), Log::from(0));
+    }
+}
+
+#[test]
+fn a_restart_waits_for_a_reassignment_in_which_kafka_would_elect_the_broker() {
+    let mut deployer = changing(&[]);
+    deployer.distort = reassigning;
+    let step = deployer.finish();
+    assert!(step.message.contains("t-3 is being reassigned, so broker 4 could not"), "{}", step.message);
+    assert_eq!(deployer.ran, []);
+    deployer.distort = |_| {};
+    assert_eq!(deployer.finish().status, StepStatus::Done);
+}
+
+#[test]
+fn a_hand_back_names_the_reassignment_that_is_in_its_way() {
+    let mut deployer = changing(SHORT);
+    deployer.until(|step| step.message.starts_with("held"));
+    deployer.distort = reassigning;
+    let report = deployer.finish().hand_back.unwrap();
+    assert!(report.message.contains("t-3: cancel the reassignment in progress"), "{}", report.message);
+    assert_eq!(report.not_helped, ["t-3"]);
 }
 
 #[test]
