@@ -1,6 +1,7 @@
 """The requests and warnings of a measurement of write rates."""
 
 import json
+from collections import Counter
 from types import SimpleNamespace
 
 import pytest
@@ -21,14 +22,33 @@ def test_no_offset_is_read_without_the_option():
     assert "ListOffsetsRequest" not in admin.asked
 
 
-@pytest.mark.parametrize("partitions", [1, pytest.param(20_000, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("partitions", [2, pytest.param(20_000, marks=pytest.mark.slow)])
 def test_a_broker_gets_the_same_requests_for_any_number_of_partitions(partitions):
+    # Only partition 0 has an answer, so the follower is asked in every reading too.
     admin = kafka_python(ListOffsetsRequest=offsets())
     (topic,) = admin.answers["describe_topics"]
     topic["partitions"] = [topic["partitions"][0] | {"partition_index": id} for id in range(partitions)]
     (rates,) = json.loads(read(admin, ["topics"], measure_writes=1))["writeRates"]
     assert rates["bytesPerSecond"] == [0] + [None] * (partitions - 1)
-    assert (admin.asked.count("ListOffsetsRequest"), admin.asked.count("DescribeLogDirsRequest")) == (18, 9)
+    assert (admin.asked.count("ListOffsetsRequest"), admin.asked.count("DescribeLogDirsRequest")) == (2 * 18, 2 * 9)
+
+
+@pytest.mark.parametrize("readings", [0, 1, 4, 5, 8, 9])
+def test_a_follower_is_read_in_place_of_a_leader_that_stops(readings):
+    admin = kafka_python(ListOffsetsRequest=offsets())
+    send, sent, warnings = admin._manager.send, Counter(), []
+
+    async def stopping(request, node_id=None):
+        if type(request).__name__ in ("ListOffsetsRequest", "DescribeLogDirsRequest"):
+            sent[node_id] += 1
+            if node_id == 1 and sent[1] > 3 * readings:
+                raise RequestTimedOutError()
+        return await send(request, node_id)
+
+    admin._manager.send = stopping
+    (rates,) = json.loads(read(admin, ["topics"], measure_writes=1, warn=warnings.append))["writeRates"]
+    assert (rates["bytesPerSecond"], warnings) == ([0], [])
+    assert (sent[2] == 3) == (readings == 9)
 
 
 @pytest.mark.parametrize(

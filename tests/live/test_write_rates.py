@@ -123,6 +123,21 @@ def test_rates_are_within_15_percent_or_unknown(shell):
     assert starts["expiring"] > before["expiring"] and starts["always-expiring"] > before["always-expiring"]
 
 
+@pytest.mark.slow
+def test_a_rate_is_measured_although_its_leader_stops(shell):
+    create(AdminClient(client(shell.cluster.bootstrap)), "steady", [4, 5, 6])
+    with producing(shell, ["steady"]):
+        stops_at = time.monotonic() + 8
+
+        def stop_leader():
+            if time.monotonic() > stops_at and 4 in shell.cluster.processes:
+                shell.cluster.stop(4)
+
+        snapshot = shell("podstripe snapshot --bootstrap-server $KAFKA --measure-writes 40s", meanwhile=stop_leader)
+    rates = {it["topic"]: it["bytesPerSecond"] for it in json.loads(snapshot)["writeRates"]}
+    assert rates["steady"] == [pytest.approx(RATE, rel=0.15)]
+
+
 @pytest.fixture
 def busy_move(shell):
     create(AdminClient(client(shell.cluster.bootstrap)), "steady", [1, 2, 3])

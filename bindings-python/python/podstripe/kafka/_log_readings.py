@@ -21,16 +21,25 @@ ATTEMPTS = 2
 """A broker that fails this often in one reading is left out from then on."""
 
 Partition = tuple[str, int]
+Replica = tuple[int, Partition]
 
 
 class LogReadings:
-    """One measurement. Each reading takes three requests per broker, however many partitions there are."""
+    """One measurement. Each reading takes three requests per broker, however many partitions there are.
+
+    Replicas differ in size, so a partition's readings must come from one of them. That is its first leader. A follower
+    stands by: it is read at the start, and again once the leader has missed a reading, as in a restart.
+    """
 
     def __init__(self, admin: Admin) -> None:
         self._admin = admin
-        self._led: dict[int, list[Partition]] = {}
-        self._readings: dict[Partition, list[list[int]]] = {}
+        self._sources: dict[Partition, list[int]] = {}
+        """The leader of each partition, and then the follower that stands by, if it has one."""
+        self._asked: dict[int, list[Partition]] = {}
+        self._readings: dict[Replica, list[list[int]]] = {}
+        self._count = 0
         self._failures: Counter[int] = Counter()
+        self._silent: set[int] = set()
         self._problems: dict[str, set[int]] = {}
         """The brokers that had each problem."""
 
@@ -39,23 +48,35 @@ class LogReadings:
         refresh_brokers(self._admin)
         for topic in self._admin.describe_topics():
             for row in topic["partitions"]:
-                if row["leader_id"] >= 0:
-                    self._led.setdefault(row["leader_id"], []).append((topic["name"], row["partition_index"]))
+                if (leader := row["leader_id"]) >= 0:
+                    followers = [id for id in row["isr_nodes"] if id != leader]
+                    self._sources[topic["name"], row["partition_index"]] = [leader, *followers[:1]]
         started = self._read()
         for elapsed in accumulate(PAUSES):
-            if not (self._led and self._readings):
+            if not (self._asked and self._readings):
                 break
             time.sleep(max(0, started + seconds * elapsed / sum(PAUSES) - time.monotonic()))
             self._read()
-        for problem, brokers in self._problems.items():
-            others = f" and {len(brokers) - 1} more" if len(brokers) > 1 else ""
-            warn(f"cannot measure all writes on broker {min(brokers)}{others}: {problem}")
-        return [{"topic": name, "partition": id, "readings": rows} for (name, id), rows in self._readings.items()]
+        logs = []
+        with_gaps: set[int] = set()
+        for at, brokers in self._sources.items():
+            # With as many readings, the follower's reach further.
+            rows = max((self._readings.get((id, at), []) for id in reversed(brokers)), key=len)
+            if rows:
+                logs.append({"topic": at[0], "partition": at[1], "readings": rows})
+            if 2 * len(rows) <= len(PAUSES):
+                with_gaps.update(brokers)
+        for problem, failed in self._problems.items():
+            if affected := failed & with_gaps:
+                others = f" and {len(affected) - 1} more" if len(affected) > 1 else ""
+                warn(f"cannot measure all writes on broker {min(affected)}{others}: {problem}")
+        return logs
 
     def _read(self) -> float:
         """Adds one reading of every log, and returns its time."""
         self._failures.clear()
         while True:
+            self._choose_replicas()
             failures = self._failures.total()
             ends = self._offsets(LATEST)
             now = time.monotonic()
@@ -66,22 +87,31 @@ class LogReadings:
                 break
         for at in ends.keys() & sizes.keys() & starts.keys():
             self._readings.setdefault(at, []).append([int(now * 1000), starts[at], ends[at], sizes[at]])
+        self._count += 1
         return now
 
-    def _offsets(self, which: int) -> dict[Partition, int]:
-        # A broker that has lost the leadership meanwhile still answers as a follower.
-        responses = self._ask(lambda led: offsets_request(dict.fromkeys(led, which), any_replica=True))
+    def _choose_replicas(self) -> None:
+        self._asked = {}
+        for at, brokers in self._sources.items():
+            leader = brokers[0]
+            has_all = len(self._readings.get((leader, at), ())) == self._count and leader not in self._silent
+            for broker in [leader] if self._count and has_all else brokers:
+                if broker not in self._silent:
+                    self._asked.setdefault(broker, []).append(at)
+
+    def _offsets(self, which: int) -> dict[Replica, int]:
+        responses = self._ask(lambda own: offsets_request(dict.fromkeys(own, which), any_replica=True))
         offsets = {}
         for broker, response in responses.items():
             for topic in response.topics:
                 for row in topic.partitions:
                     if not row.error_code and row.offset >= 0:
-                        offsets[topic.name, row.partition_index] = row.offset
+                        offsets[broker, (topic.name, row.partition_index)] = row.offset
                     elif issubclass(for_code(row.error_code), AuthorizationError):
                         self._report(broker, "not authorized; grant the Describe permission on the topics")
         return offsets
 
-    def _sizes(self) -> dict[Partition, int]:
+    def _sizes(self) -> dict[Replica, int]:
         sizes = {}
         for broker, response in self._ask(log_dirs_request).items():
             if is_denied(response):
@@ -89,12 +119,12 @@ class LogReadings:
             for topic in (topic for directory in response.results for topic in directory.topics):
                 for log in topic.partitions:
                     if not log.is_future_key and log.partition_size >= 0:
-                        sizes[topic.name, log.partition_index] = log.partition_size
+                        sizes[broker, (topic.name, log.partition_index)] = log.partition_size
         return sizes
 
     def _ask(self, request: Callable[[list[Partition]], Any]) -> dict[int, Any]:
-        """Sends each broker the request for the partitions that it led at first, and returns the responses."""
-        requests = {broker: request(led) for broker, led in self._led.items()}
+        """Sends each broker the request for its partitions, and returns the responses."""
+        requests = {broker: request(own) for broker, own in self._asked.items() if broker not in self._silent}
         responses = {}
         for broker, response in send_to_each(self._admin, requests, (KafkaError, OSError)).items():
             if not isinstance(response, Exception):
@@ -103,7 +133,7 @@ class LogReadings:
             self._failures[broker] += 1
             if self._failures[broker] >= ATTEMPTS:
                 self._report(broker, words_of(response))
-                del self._led[broker]
+                self._silent.add(broker)
         return responses
 
     def _report(self, broker: int, problem: str) -> None:
