@@ -186,8 +186,25 @@ def test_the_last_step_of_a_planner_uses_the_rates():
 def test_an_unknown_rate_is_the_higher_of_two_means():
     audit = load(skewed(RATES | {"busy": [MB, None]})).audit()
     assert audit.busiest_leader.write_rate == 6 * MB
-    assert "13 of 18 partitions for 1 min; the others count as 5.0 MB/s more" in line(audit, "writes")
+    audit = load(skewed(RATES | {"busy": [MB] * 4})).audit()
+    assert "16 of 18 partitions for 1 min; the others count as 2.0 MB/s more" in line(audit, "writes")
     assert load(skewed(RATES | {"quiet": [0] * 6})).audit().busiest_leader.percent_of_mean == "200"
+
+
+def test_a_broker_that_was_not_measured_is_never_fine():
+    cluster = load(skewed({"quiet": [MB] * 12}))
+    for result in (cluster.audit(), cluster.balance_leaders()):
+        assert result.overview.headline.endswith("needs attention: writes")
+        assert "most rates on broker 0 are unknown" in line(result, "writes")
+
+
+def test_balancing_names_the_smaller_replicas_that_it_does_not_elect():
+    document = json.loads(skewed())
+    for broker in document["logDirs"]["brokers"][1:]:
+        for log in broker["logDirs"][0]["partitions"][:6]:
+            log["size"] = 100 * MB
+    (finding,) = (it for it in load(json.dumps(document)).balance_leaders().findings if it.code == "REPLICA_LACKS_DATA")
+    assert finding.severity == "info" and "busy-0" in finding.message and "plan again" in finding.message
 
 
 @pytest.mark.parametrize("rates", [{"busy": RATES["busy"]}, RATES | {"busy": [100] * 6}])
@@ -226,6 +243,46 @@ def test_traffic_is_evened_out_as_well_as_sizes_and_noise_moves_little(brokers, 
     levels = [f"{busiest(it, rates, brokers):.2f}" for it in (by_size, by_rate)]
     print(f"by size {levels[0]}, by rate {levels[1]}, noise changes {sum(changed) / len(changed):.2%}")
     assert sum(changed) < len(changed) / 100
+
+
+def test_a_busy_partition_is_passed_on_through_a_broker_that_is_at_the_mean():
+    busy = [[0, 1]] * 3 + [[1, 2]] * 2 + [[2, 1]]
+    topics = {"busy": busy, "quiet": [[0, 1]] * 17 + [[1, 2]] * 18 + [[2, 0]] * 19}
+    rates = {"busy": [5 * MB] * 6, "quiet": [0] * 54}
+    result = load(snapshot(topics, rates, brokers=3)).balance_leaders()
+    assert (len(result.moves), busiest(planned(topics, result), rates, 3)) == (2, 1)
+
+
+@pytest.mark.parametrize("job", ["balance_leaders", "rebalance"])
+def test_the_busy_partitions_of_a_leader_get_different_successors(job):
+    rotations = [[0, 1, 2], [1, 2, 0], [2, 0, 1]]
+    topics = {"busy": rotations * 2, "quiet": [[a, c, b] for a, b, c in rotations] * 2}
+    cluster = load(snapshot(topics, {"busy": [MB] * 6, "quiet": [0] * 6}, brokers=3))
+    result = getattr(cluster, job)()
+    assert len({tuple(row[:2]) for row in planned(topics, result)["busy"]}) == 6
+    assert not getattr(cluster.after(result), job)().moves
+
+
+def test_the_remedy_for_a_busy_coordinator_includes_internal_topics():
+    topics = {"__consumer_offsets": SKEWED["busy"], "quiet": SKEWED["quiet"]}
+    cluster = load(snapshot(topics, {"__consumer_offsets": RATES["busy"], "quiet": RATES["quiet"]}, brokers=3))
+    (cause,) = (it for it in cluster.audit().causes if it.code == "HOT_LEADER")
+    assert cause.remedy.internal_topics
+    assert cluster.after(cluster.balance_leaders(internal_topics=True)).audit().busiest_leader.write_rate == 2 * MB
+
+
+def test_balancing_one_topic_points_out_the_busy_leader_that_it_creates():
+    topics = {"a": [[0, 1, 2]] * 3, "b": [[1, 2, 0], [2, 0, 1]]}
+    cluster = load(snapshot(topics, {"a": [MB] * 3, "b": [3 * MB] * 2}, brokers=3))
+    assert cluster.balance_leaders(topics=["a"]).overview.headline.endswith("needs attention: busiest leader")
+
+
+def test_under_a_rule_the_busiest_leader_is_compared_with_its_pod():
+    topics, rates, sizes = mixed_retention(12, 1, leaders=30)
+    cluster = load(snapshot(topics, rates, sizes, 12))
+    assert "its pod's average write rate" in line(
+        cluster.adopt(cluster.recommend().choices[0]).audit(), "busiest leader"
+    )
 
 
 def test_exposure_has_the_share_of_the_writes():
@@ -279,6 +336,14 @@ def test_a_throttle_is_checked_even_if_no_size_is_known():
     cluster = load(json.dumps(json.loads(BUSY) | {"logDirs": None}))
     for result in (cluster.impact(MOVES, throttle=3 * MB), cluster.drain([2], throttle=3 * MB)):
         assert "THROTTLE_TOO_LOW" in {it.code for it in result.findings}
+
+
+@pytest.mark.parametrize(("entries", "is_starved"), [("*", True), ("1:0,2:0,3:0", True), ("1:0,2:1,3:1", False)])
+def test_writes_to_other_throttled_partitions_use_the_throttle_too(entries, is_starved):
+    cluster = load(snapshot(MOVING, {"t": [MB] * 4}, configs={"leader.replication.throttled.replicas": entries}))
+    move = json.dumps({"partitions": json.loads(MOVES)["partitions"][:1]})
+    messages = [it.message for it in cluster.impact(move, throttle=8 * MB).findings]
+    assert any(it.startswith("moves from broker 0 would never finish") for it in messages) == is_starved
 
 
 def test_a_planner_never_suggests_a_throttle_that_is_too_low(tmp_path):

@@ -103,8 +103,16 @@ impl Planner<'_> {
             change.slots.sort_by_key(|slot| Some(*slot) != leader);
         }
         self.put_demoted_last();
+        // Of the partitions that keep their leader, only a busy one is worth reordering for its successor.
+        let mut busy =
+            self.changes.iter().filter(|it| !it.differs() && self.busy_rate(it).is_some()).cloned().collect();
         self.keep_changed();
         self.spread_successors();
+        if sizes.traffic().is_some() {
+            self.changes.append(&mut busy);
+            self.spread_busy_successors();
+            self.keep_changed();
+        }
         self.changes.retain(Change::differs);
         Ok(())
     }

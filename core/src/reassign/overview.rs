@@ -13,10 +13,12 @@ impl Reassigned {
     pub(crate) fn summarize(&mut self, judge: &Judge<'_>, input: &PlanInput<'_>, risks: Vec<OverviewLine>) {
         let problems = Problems { findings: &self.findings, causes: &self.causes };
         let mut parts = Vec::new();
+        let writes = input.sizes.rates.as_deref().map(OverviewLine::write_rates);
         let mut lines = Vec::new();
         if self.plan.entries.is_empty() {
             parts.push(self.why_empty());
-            parts.extend(problems.count());
+            lines.extend(writes);
+            parts.extend(problems.count().or_else(|| OverviewLine::attention(&lines)));
         } else {
             parts.extend(self.changes(input));
             let effect = PlanEffect {
@@ -32,6 +34,7 @@ impl Reassigned {
             };
             lines = effect.lines();
             lines.extend(risks);
+            lines.extend(writes);
             parts.push(
                 problems
                     .count()
@@ -39,7 +42,6 @@ impl Reassigned {
                     .unwrap_or_else(|| "no warnings".into()),
             );
         }
-        lines.extend(input.sizes.rates.as_deref().map(OverviewLine::write_rates));
         self.overview = Overview::new(parts.join("; "), lines, self.not_checked.clone(), problems);
     }
 

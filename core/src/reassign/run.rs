@@ -21,8 +21,8 @@ use super::{
 use crate::{
     analysis::{
         Counts, CurrentUse, Diff, DiskUse, Finding, FindingCode, Judge, Known, Ledger, PlanOptions, Proposal,
-        Purpose, Review, Severity, Sizes, by_name, hollow_in_plan, is_shared, leaders_left_skewed,
-        plan_totals, topics_of, without_directory,
+        Purpose, Review, Severity, Sizes, by_name, hollow_in_plan, hollow_replicas, is_shared,
+        leaders_left_skewed, plan_totals, topics_of, without_directory,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, listed, named},
@@ -171,6 +171,7 @@ fn checked(
     if *goal == Goal::BalanceLeaders {
         // Its review has no sizes, because nothing is copied.
         review.findings.extend(hollow_in_plan(&rows, &topics_of(current), input.sizes));
+        result.findings.extend(passed_over(input));
     }
     if *goal == Goal::BalanceLeaders && input.demote.is_empty() && input.limits.topics.is_none() {
         result.findings.extend(leaders_left_skewed(&rows, judge, current)?);
@@ -180,6 +181,17 @@ fn checked(
     findings.splice(..0, result.findings);
     let counts = Counts::ordered(&mut findings);
     Ok(Reassigned { verdict: counts.verdict(), counts, findings, causes, not_checked, disks, ..result })
+}
+
+/// Reports the smaller replicas that cannot take over a leader. This matters with write rates, because it happens to
+/// busy topics with a short retention.
+fn passed_over(input: &PlanInput<'_>) -> Option<Finding> {
+    input.sizes.traffic()?;
+    let mut finding = hollow_replicas(input.current, input.sizes, Severity::Info)?;
+    finding.message.push_str(
+        ". This plan gives them no leader; if records have just expired, plan again in five minutes",
+    );
+    Some(finding)
 }
 
 /// Reports the exempt topics that the cluster does not have.

@@ -4,7 +4,7 @@ use alloc::{boxed::Box, collections::BTreeMap, string::String, sync::Arc, vec::V
 use serde::Serialize;
 
 use super::{ClusterState, TopicState};
-use crate::sorting::CollectByInsertion as _;
+use crate::{cluster::BrokerId, sorting::CollectByInsertion as _};
 
 /// Below this many bytes per second in total, a cluster is idle, and its rates say nothing about its usual load.
 const IDLE_CLUSTER: u64 = 10_000;
@@ -50,6 +50,8 @@ pub(crate) struct WriteRates {
     pub(crate) total: u64,
     /// The sum of the estimates for the other partitions.
     pub(crate) estimated: u64,
+    /// The preferred leaders of which over half of the partitions have no known rate, sorted by id.
+    pub(crate) unmeasured_leaders: Vec<BrokerId>,
     /// The shortest period of any topic.
     pub(crate) seconds: u32,
 }
@@ -82,12 +84,27 @@ impl WriteRates {
         if all.measured == 0 {
             return None;
         }
-        for TopicState { name, partitions, .. } in &state.topics {
-            let rates = all.of(name);
-            let unknown = partitions.iter().filter(|now| rates.measured(now.partition).is_none());
-            all.estimated += rates.fallback * unknown.count() as u64;
-        }
+        all.count_unknown(state);
         Some(Arc::new(all))
+    }
+
+    fn count_unknown(&mut self, state: &ClusterState) {
+        let mut estimated = 0;
+        // For each preferred leader, its unknown rates minus its known ones.
+        let mut surplus: BTreeMap<BrokerId, i64> = BTreeMap::new();
+        for topic in &state.topics {
+            let rates = self.of(&topic.name);
+            for now in &topic.partitions {
+                let is_unknown = rates.measured(now.partition).is_none();
+                estimated += if is_unknown { rates.fallback } else { 0 };
+                if let Some(&leader) = now.replicas.first() {
+                    *surplus.entry(leader).or_default() += if is_unknown { 1 } else { -1 };
+                }
+            }
+        }
+        self.estimated = estimated;
+        self.unmeasured_leaders =
+            surplus.into_iter().filter(|(_, count)| *count > 0).map(|(id, _)| id).collect();
     }
 
     /// Returns why brokers cannot be compared by these rates, or `None` if they can.

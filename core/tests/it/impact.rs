@@ -310,7 +310,7 @@ fn what_is_tiered_comes_from_the_topics_configs() {
         json!({
             "logs": [{"topic": "foo", "partition": 0, "localLogStart": 500, "logEnd": 1000, "highestRemote": 949,
                       "localBytes": "10000", "writeRate": 25}],
-            "lastTieredEnabled": true, "throttle": "125",
+            "lastTieredEnabled": true, "throttle": "175",
         }),
     );
     let (code, field, message) = refused(&asked);
@@ -322,7 +322,7 @@ fn what_is_tiered_comes_from_the_topics_configs() {
     assert_eq!(answer["bytes"]["lastTiered"], "1000");
     assert_eq!(answer["bytes"]["saved"], "9000");
     assert_eq!(answer["bytes"]["thinReplicas"][0]["localFrom"], "950");
-    // 1000 bytes at 125 - 25 bytes a second.
+    // 1000 bytes at 175 - 3 * 25 bytes a second: the writes go to two followers and to the new replica.
     assert_eq!(answer["time"]["seconds"], "10");
     assert_eq!(answer["disk"]["peakExtraByBroker"], json!({"5": "1000"}));
 
@@ -357,7 +357,7 @@ fn writes_that_take_the_whole_throttle_never_let_it_end() {
     let mut asked =
         with(request(&[("foo", 0, &[0, 1, 5])]), json!({"logs": [log("foo", 0, 10)], "throttle": 10}));
     asked["logs"][0]["writeRate"] = json!(10);
-    let time = json!({"seconds": null, "perBroker": [
+    let time = json!({"seconds": null, "sufficientThrottle": "1000000", "perBroker": [
         {"broker": 0, "direction": "out", "seconds": null}, {"broker": 5, "direction": "in", "seconds": null}]});
     assert_eq!(impact(&asked)["time"], time);
 }

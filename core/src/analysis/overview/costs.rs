@@ -6,7 +6,12 @@ use super::{
     summary::OverviewLine,
     units::{duration_text, size_text},
 };
-use crate::{error::count_of, state::WriteRates, value::Decimal};
+use crate::{
+    analysis::Severity,
+    error::{count_of, named},
+    state::WriteRates,
+    value::Decimal,
+};
 
 impl OverviewLine {
     /// Returns the line for the copied `replicas`. `lacks_sizes` is whether `bytes` leaves some of them out.
@@ -30,6 +35,14 @@ impl OverviewLine {
     /// Like [`measured_writes`](Self::measured_writes), for a result that compares the load of brokers.
     pub(crate) fn write_rates(rates: &WriteRates) -> Self {
         let line = Self::measured_writes(rates);
+        if rates.shortcoming().is_none() && !rates.unmeasured_leaders.is_empty() {
+            let brokers = named(&rates.unmeasured_leaders);
+            let text = format!(
+                "{}; most rates on {brokers} are unknown, so the load there is only a guess",
+                line.text
+            );
+            return Self::new(line.label, text).marked(Some(Severity::Info));
+        }
         let remark = match rates.shortcoming() {
             Some(reason) => format!("{reason}, so size stands in for traffic"),
             None if rates.measured == rates.partitions => "reads and CPU are not measured".into(),

@@ -1,13 +1,18 @@
 //! The part of the throttle that new writes use while replicas are copied.
 
-use alloc::{collections::BTreeMap, format, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    vec::Vec,
+};
 
 use super::copy_time::{CopyMove, Direction, MEGABYTE, sufficient_throttle, throttled_writes};
 use crate::{
     analysis::{Finding, FindingCode, Severity, Sizes, TopicSizes, Topics, leader_of, located, size_text},
     cluster::BrokerId,
-    error::{count_of, listed},
-    state::{ClusterState, PartitionState, Row, missing},
+    error::{count_of, listed, named},
+    sorting::CollectByInsertion as _,
+    state::{ClusterState, PartitionState, Row, THROTTLED_REPLICAS, missing},
 };
 
 /// Moves run together only while their writes use at most one part in this many of a broker's throttle. The copies then
@@ -40,6 +45,8 @@ pub(crate) fn check_throttle(
     let mut endless = Vec::new();
     let mut unknown = Vec::new();
     let mut most_used = 0;
+    let others = used_by_other_partitions(rows, state, sizes);
+    let mut starved = BTreeSet::new();
     for row in rows {
         let Some((topic, now)) = located(&topics, row) else { continue };
         // A replica that is being added still has to catch up.
@@ -54,7 +61,12 @@ pub(crate) fn check_throttle(
                 endless.push(label());
                 most_used = most_used.max(used);
             }
-            Some(_) => {}
+            Some(used) => {
+                let is_starved = |id: &BrokerId| {
+                    others.get(id).is_some_and(|other| used.saturating_add(*other) >= throttle)
+                };
+                starved.extend(leader_of(now, &now.replicas).filter(is_starved));
+            }
         }
     }
     let mut findings = Vec::new();
@@ -69,12 +81,49 @@ pub(crate) fn check_throttle(
         );
         findings.push(Finding::new(FindingCode::ThrottleTooLow, severity, message));
     }
+    if !starved.is_empty() {
+        let brokers: Vec<_> = starved.into_iter().collect();
+        let message = format!(
+            "moves from {} would never finish, because writes to other throttled partitions use the rest of the \
+             throttle; raise it, or run podstripe apply --clear-throttles first",
+            named(&brokers)
+        );
+        findings.push(
+            Finding::new(FindingCode::ThrottleLeftBehind, Severity::Warning, message).with_brokers(brokers),
+        );
+    }
     if !unknown.is_empty() {
         let message =
             format!("the throttle is not checked for {}, whose write rate is unknown", listed(&unknown));
         findings.push(Finding::new(FindingCode::WriteRateUnknown, Severity::Info, message));
     }
     findings
+}
+
+/// Returns the bytes per second of each leader's throttle that go to throttled partitions which do not move.
+fn used_by_other_partitions(
+    rows: &[Row<'_>],
+    state: &ClusterState,
+    sizes: &Sizes,
+) -> BTreeMap<BrokerId, u64> {
+    let [leader_list, _] = THROTTLED_REPLICAS;
+    let planned: BTreeSet<_> = rows.iter().map(Row::key).collect_by_insertion();
+    let mut used: BTreeMap<BrokerId, u64> = BTreeMap::new();
+    for topic in &state.topics {
+        let Some(list) = topic.config(leader_list) else { continue };
+        let entries: BTreeSet<&str> = list.split(',').map(str::trim).collect_by_insertion();
+        for now in topic.partitions.iter().filter(|now| !now.is_moving()) {
+            let Some(leader) = leader_of(now, &now.replicas) else { continue };
+            let is_throttled =
+                entries.contains("*") || entries.contains(format!("{}:{leader}", now.partition).as_str());
+            if is_throttled && !planned.contains(&(topic.name.as_str(), now.partition)) {
+                let writes = throttled_writes(now, 0, sizes.of(topic).write_rate(now).unwrap_or(0));
+                let sum = used.entry(leader).or_default();
+                *sum = sum.saturating_add(writes);
+            }
+        }
+    }
+    used
 }
 
 /// The bytes per second that the writes of moving partitions use of each broker's throttles.

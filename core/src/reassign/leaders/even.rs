@@ -12,6 +12,7 @@
 //! repeat until nothing changes:
 //!     move single leaders, those with the largest gain first
 //!     exchange partitions of similar size, and spread crowded topics
+//!     with write rates, pass busy partitions along chains of brokers
 //!     undo the changes that are no longer needed
 //! ```
 //!
@@ -25,7 +26,10 @@
 
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
-use super::state::{BYTES_WEIGHT, Leaders, MAX_PASSES, MEAN, Partition};
+use super::{
+    chains::ChainSearch,
+    state::{BYTES_WEIGHT, Leaders, MAX_PASSES, MEAN, Partition},
+};
 use crate::{
     reassign::dense::{Index, NONE, Table as _, Tally, index},
     state::BASE_BYTES,
@@ -33,7 +37,7 @@ use crate::{
 
 /// A broker that leads within this percentage of its pod's mean needs no change.
 const TOLERANCE_PERCENT: i128 = 5;
-const TOLERANCE: i128 = MEAN * TOLERANCE_PERCENT / 100;
+pub(super) const TOLERANCE: i128 = MEAN * TOLERANCE_PERCENT / 100;
 /// A change for the sake of bytes must shift this much, or half of a mean partition if that is less.
 const SMALLEST_SHIFT: i128 = MEAN / 200;
 /// A measured load may be off by this much. A broker's sum varies less than the rates of its partitions do.
@@ -52,7 +56,7 @@ pub(in crate::reassign) fn count_range(total: i128, brokers: i128) -> (i128, i12
 
 /// What a broker leads, and the limits of its pod.
 #[derive(Clone, Copy, Debug, Default)]
-struct Load {
+pub(super) struct Load {
     /// Relative to `MEAN`.
     bytes: i128,
     count: i128,
@@ -71,12 +75,20 @@ impl Load {
         (BYTES_WEIGHT * excess * excess, surplus * surplus)
     }
 
+    /// Returns by how much a change lowers the cost, if the load is off by `noise` in the direction that lowers it least.
+    pub(super) fn saving(&self, bytes: i128, count: i128, noise: i128) -> i128 {
+        let error = noise * bytes.signum();
+        let before = self.costs(error, 0);
+        let after = self.costs(bytes + error, count);
+        before.0 + before.1 - after.0 - after.1
+    }
+
     /// Returns the fewest bytes that are worth a change.
     fn smallest_shift(&self) -> i128 {
         SMALLEST_SHIFT.min(self.per_leader / 2)
     }
 
-    const fn is_high(&self) -> bool {
+    pub(super) const fn is_high(&self) -> bool {
         self.bytes > MEAN + TOLERANCE || self.count > self.count_range.1
     }
 
@@ -122,7 +134,7 @@ fn improve(leaders: &mut Leaders, spreads_all: bool, noise: i128) -> usize {
     }
     for _ in 0..MAX_PASSES {
         while balancer.shift() {}
-        if !(balancer.exchange() || balancer.undo(&original)) {
+        if !(balancer.exchange() || balancer.pass_on() || balancer.undo(&original)) {
             break;
         }
     }
@@ -206,11 +218,8 @@ impl<'a> Balancer<'a> {
         let (before, after) = (both(0, 0), both(bytes, count));
         let gain = before.0 + before.1 - after.0 - after.1;
         let is_worthwhile = after.1 < before.1 || bytes >= from.smallest_shift();
-        let survives_noise = || {
-            let error = self.noise * bytes.signum();
-            let (before, after) = (both(error, 0), both(bytes + error, count));
-            before.0 + before.1 > after.0 + after.1
-        };
+        let survives_noise =
+            || from.saving(-bytes, -count, self.noise) + to.saving(bytes, count, self.noise) > 0;
         if is_worthwhile && (self.noise == 0 || survives_noise()) { gain } else { gain.min(0) }
     }
 
@@ -340,6 +349,27 @@ impl<'a> Balancer<'a> {
             }
         }
         self.pairs.sort_unstable();
+    }
+
+    /// Follows chains of handovers until none is left. Returns whether there was one.
+    fn pass_on(&mut self) -> bool {
+        if !self.leaders.has_rates {
+            return false;
+        }
+        let mut has_changed = false;
+        loop {
+            let search = ChainSearch {
+                leaders: self.leaders,
+                loads: &self.loads,
+                shares: &self.shares,
+                noise: self.noise,
+            };
+            let Some(chain) = search.find() else { return has_changed };
+            for handover in chain {
+                self.transfer(handover.partition, handover.to);
+            }
+            has_changed = true;
+        }
     }
 
     /// Restores the original leaders where that costs nothing. Returns whether it restored any.

@@ -4,6 +4,8 @@
 //! 2. The preferred leaders are evened out, by write rates or else by sizes.
 //! 3. The successors of each leader are spread, so that its failure does not overload one other broker.
 
+mod busy_successors;
+mod chains;
 mod even;
 mod state;
 mod successors;
@@ -26,6 +28,7 @@ impl Planner<'_> {
         self.even_leaders(self.sizes, false);
         self.put_demoted_last();
         self.spread_successors();
+        self.spread_busy_successors();
     }
 
     /// Orders the partitions whose replicas a plan replaces. The sorted `avoided` brokers get no leaders.
@@ -80,7 +83,7 @@ impl Planner<'_> {
     pub(super) fn even_leaders(&mut self, sizes: &Sizes, reorders_tiered: bool) {
         let mut leaders = self.leaders(sizes, reorders_tiered);
         // A plan that is needed anyway may follow the rates closely.
-        let ignores_noise = sizes.traffic().is_some() && !self.changes.iter().any(Change::differs);
+        let ignores_noise = leaders.has_rates && !self.changes.iter().any(Change::differs);
         even::balance(&mut leaders, self.limits.topics.is_some(), ignores_noise);
         for partition in &leaders.partitions {
             let leader = self.judge.index().ids().get(partition.leader as usize);

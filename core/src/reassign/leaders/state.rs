@@ -53,6 +53,8 @@ pub(super) struct Leaders {
     pub(super) partitions: Vec<Partition>,
     pub(super) candidates: Vec<Index>,
     pub(super) by_topic: Tally,
+    /// Whether the bytes are those written in a day, and not sizes.
+    pub(super) has_rates: bool,
 }
 
 impl Leaders {
@@ -148,6 +150,6 @@ impl Planner<'_> {
             }
         }
         partitions.sort_by_key(|partition| Reverse(partition.size));
-        Leaders { brokers, pods, partitions, candidates, by_topic }
+        Leaders { brokers, pods, partitions, candidates, by_topic, has_rates: sizes.traffic().is_some() }
     }
 }

@@ -1,6 +1,6 @@
 //! Spreads the second replicas of each leader's partitions. Kafka elects those if the leader fails.
 
-use alloc::vec;
+use alloc::{vec, vec::Vec};
 
 use super::state::MAX_PASSES;
 use crate::reassign::{
@@ -15,6 +15,7 @@ const INHERITED_PARTS: i32 = 5;
 
 impl Planner<'_> {
     /// Reorders the followers of the changes, until none has a successor that inherits clearly more than another could.
+    /// Busy partitions are left to [`spread_busy_successors`](Self::spread_busy_successors).
     #[cfg_attr(hot_paths, optimize(speed))]
     pub(in crate::reassign) fn spread_successors(&mut self) {
         let at = |id: Option<_>| id.map_or(NONE, |id| self.fullness.index(id));
@@ -35,9 +36,10 @@ impl Planner<'_> {
             count(at(target.first().copied()), at(target.get(1).copied()), -1);
             count(planned(change, 0), planned(change, 1), 1);
         }
+        let is_busy: Vec<_> = self.changes.iter().map(|change| self.busy_rate(change).is_some()).collect();
         for _ in 0..MAX_PASSES {
             let mut has_changed = false;
-            for change in &mut self.changes {
+            for (change, _) in self.changes.iter_mut().zip(&is_busy).filter(|(_, is_busy)| !**is_busy) {
                 let (leader, heir) = (planned(change, 0), planned(change, 1));
                 let inherited = heirs.get(leader, heir);
                 let most = if change.differs() {
