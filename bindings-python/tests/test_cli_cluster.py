@@ -177,11 +177,11 @@ def test_a_connection_that_is_lost_or_too_slow(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(bootstrap, "connect", lambda *_: nullcontext())
     never = threading.Event()
 
-    def lose(*_, progress, retry_for, published, all_configs):
+    def lose(*_, progress, **options):
         progress("topics")
         raise KafkaConnectionError("socket disconnected")
 
-    def wait(*_, progress, retry_for, published, all_configs):
+    def wait(*_, progress, **options):
         progress("topics")
         never.wait()
         return ""

@@ -50,7 +50,7 @@ fn one_fenced_broker_is_one_cause_with_all_that_it_did() {
             "message": "broker 3 is fenced: 12 partitions are offline and 17 under-replicated",
             "brokers": [3], "topics": 2, "partitions": 29,
             "findings": {"OFFLINE_BROKER": 1, "OFFLINE_PARTITION": 12, "UNDER_REPLICATED": 17},
-            "advice": "start the broker, and keep its disks: no running broker has the data of the offline partitions",
+            "advice": "start the broker, and keep its disks: without them, the offline partitions' data is lost",
             "remedy": null,
         })
     );

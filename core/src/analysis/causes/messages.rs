@@ -93,7 +93,7 @@ pub(crate) const START_OR_ELECT: &str = "start the broker. If it is gone for goo
      --election-type unclean --topic NAME --partition N). Then drain the broker";
 /// The same if no replica of an offline partition is running.
 pub(crate) const START_OR_LOSE: &str =
-    "start the broker, and keep its disks: no running broker has the data of the offline partitions";
+    "start the broker, and keep its disks: without them, the offline partitions' data is lost";
 
 /// Returns the suggested fix for a cause.
 pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {

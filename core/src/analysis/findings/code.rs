@@ -290,12 +290,7 @@ impl FindingCode {
     pub const fn severities(self) -> &'static [Severity] {
         use Severity::{Error, Info, Warning};
         match self {
-            Self::BrokerCordoned
-            | Self::BrokerFenced
-            | Self::BrokerNotRegistered
-            | Self::BrokerShuttingDown
-            | Self::ReassignmentStuck
-            | Self::ReplicasLagging => &[],
+            _ if self.is_only_a_cause() => &[],
             Self::CanaryOutsidePod
             | Self::ConflictingPodRules
             | Self::DiskFull
@@ -391,5 +386,17 @@ impl FindingCode {
             | Self::UnavailableBrokerKept => &[Info],
             _ => &[Warning],
         }
+    }
+
+    const fn is_only_a_cause(self) -> bool {
+        matches!(
+            self,
+            Self::BrokerCordoned
+                | Self::BrokerFenced
+                | Self::BrokerNotRegistered
+                | Self::BrokerShuttingDown
+                | Self::ReassignmentStuck
+                | Self::ReplicasLagging
+        )
     }
 }

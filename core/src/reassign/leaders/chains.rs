@@ -14,7 +14,7 @@
 use alloc::{collections::VecDeque, vec, vec::Vec};
 
 use super::{
-    even::{Load, TOLERANCE},
+    cost::{Load, TOLERANCE},
     state::Leaders,
 };
 use crate::reassign::dense::{Index, Table as _};

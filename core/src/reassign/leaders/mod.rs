@@ -6,6 +6,7 @@
 
 mod busy_successors;
 mod chains;
+mod cost;
 mod even;
 mod state;
 mod successors;
