@@ -1,4 +1,20 @@
-// The functions and their inputs. The request and result types are generated.
+/**
+ * Start with {@link load}. It parses a snapshot or the output of Kafka's tools, and returns a {@link Cluster}, whose
+ * methods are all that most programs need. In a browser, call {@link init} first.
+ *
+ * | To | Use |
+ * |---|---|
+ * | choose the pod | {@link Cluster.recommend}, {@link Cluster.adopt} |
+ * | place topics | {@link Cluster.place}, {@link Cluster.addPartitions} |
+ * | check a cluster | {@link Cluster.audit}, {@link Cluster.blastRadius} |
+ * | plan moves | {@link Cluster.isolate}, {@link Cluster.drain}, {@link Cluster.rebalance} |
+ * | review a plan | {@link Cluster.validate}, {@link Cluster.after} |
+ * | export a result | {@link toReassignmentJson}, {@link toClientCall} |
+ *
+ * @packageDocumentation
+ */
+
+// The request and result types are generated.
 import type {
   AddPartitionsOptions,
   ApplyStepRequest,
@@ -21,6 +37,7 @@ import type {
   GroupHashRequest,
   ImpactRequest,
   KeyGrowthRequest,
+  ListOption,
   LoadOptions,
   MergeRequest,
   ParseOptions,
@@ -119,10 +136,7 @@ export interface Topic {
   expectedBytes?: Wide | null;
 }
 
-/**
- * A topic whose replication factor comes from the cluster or from `defaultReplicationFactor`.
- * @group Start here
- */
+/** A topic whose replication factor comes from the cluster or from `defaultReplicationFactor`. */
 export interface TopicWithDefaults extends Omit<Topic, "replicationFactor"> {
   replicationFactor?: number | null;
 }
@@ -130,7 +144,6 @@ export interface TopicWithDefaults extends Omit<Topic, "replicationFactor"> {
 /**
  * Topics as they should be: the text or bytes of a file in YAML or JSON, or a decoded Strimzi resource, list of resources,
  * topicctl config or `{topics}`. A file with `pathInFolder` was found in a folder, and is skipped if it has no topics.
- * @group Start here
  */
 export type TopicsFile =
   | string
@@ -140,16 +153,10 @@ export type TopicsFile =
   | { topics: readonly object[] }
   | { pathInFolder: string; text?: string | null };
 
-/**
- * The topics to place.
- * @group Start here
- */
+/** The topics to place. */
 export type NewTopics = readonly (Topic | TopicWithDefaults | TopicsFile)[] | TopicsFile;
 
-/**
- * Topics that stay entirely out of a rule's pod.
- * @group Start here
- */
+/** Topics that stay entirely out of a rule's pod. */
 export interface Exemptions {
   topics?: readonly string[] | null;
   prefixes?: readonly string[] | null;
@@ -264,7 +271,10 @@ export type WasmSource = BufferSource | WebAssembly.Module | URL | Request | Res
 export function init(source?: WasmSource | Promise<WasmSource>): Promise<void>;
 export default init;
 
-/** Initializes synchronously from bytes or a compiled module. */
+/**
+ * Initializes synchronously from bytes or a compiled module.
+ * @group Engine
+ */
 export function initSync(source?: BufferSource | WebAssembly.Module): void;
 
 /** The engine that runs calls. */
@@ -274,7 +284,10 @@ export interface Engine {
   reason: Error | null;
 }
 
-/** Returns the active engine and the reason for any fallback. */
+/**
+ * Returns the active engine and the reason for any fallback.
+ * @group Engine
+ */
 export function engine(): Engine;
 
 /** A snapshot or tool output: text, its bytes in UTF-8, or decoded JSON. */
@@ -284,7 +297,27 @@ export type ClusterInput = string | Uint8Array | object;
  * Loads a cluster from inputs in any format, oldest first. `options` add pods and rules, or replace a part.
  * @group Start here
  */
+export function load(
+  inputs: ClusterInput | readonly ClusterInput[] | null,
+  options?: Short<LoadOptions> | null,
+): Cluster;
 export function load(inputs: ClusterInput | readonly ClusterInput[] | null, options?: LoadOptions | null): Cluster;
+
+/** Options in which one id, name, topic, rule or group can stand for a list. Ids may also be a set. */
+export type Short<Options> = {
+  [Name in keyof Options]: Options[Name] | (Name extends ListOption ? ItemOf<Options[Name]> : never);
+};
+
+/** The short forms of a list. */
+export type ItemOf<List> = List extends readonly (infer Item)[]
+  ? Item | (Item extends number ? ReadonlySet<Item> : never)
+  : never;
+
+/** One broker id or several. A string is comma-separated, as in Kafka's tools. */
+export type BrokerIds = number | readonly number[] | ReadonlySet<number> | string;
+
+/** The options of a method that was given broker ids as its first argument. */
+export type OptionsAfterIds<Request> = Short<Omit<OptionsOf<Request>, "brokerIds" | "pod" | "rack">>;
 
 /** The options of a method: the request of the function of the same name, without the cluster and the plan. */
 export type OptionsOf<Request> = Omit<Request, "brokers" | "current" | "logDirs" | "groups" | "voters" | "plan">;
@@ -300,6 +333,8 @@ export type PlanInput = string | PlanLike | PlacementLike | { plan: PlanLike } |
  * @group Start here
  */
 export interface Cluster {
+  // The last signature of a method is the one that `Parameters` sees, so it has no short forms.
+
   /** What the inputs hold. */
   readonly summary: ClusterSummary;
   /** The brokers with their racks and pods. */
@@ -317,56 +352,125 @@ export interface Cluster {
   /** Returns the cluster with the pods, rule and exemptions of a choice of `recommend`. No replica moves. */
   adopt(choice: RecommendedChoice): Cluster;
   /** Places topics under the cluster's rules. */
+  place(topics: NewTopics | TopicWithDefaults, options?: Short<Omit<OptionsOf<PlaceRequest>, "topics">>): Placement;
   place(topics: NewTopics, options?: Omit<OptionsOf<PlaceRequest>, "topics">): Placement;
   /** Places more partitions of an existing topic: `partitions` of them, or up to `totalPartitions`. */
+  addPartitions(topic: string, options?: Short<AddPartitionsOptions>): Placement;
+  addPartitions(topic: string, partitions?: number | null, options?: Short<AddPartitionsOptions>): Placement;
   addPartitions(topic: string, partitions?: number | null, options?: AddPartitionsOptions): Placement;
+  /** Places topics as `place` does, and explains each replica's location. */
+  explain(
+    topics: NewTopics | TopicWithDefaults,
+    options?: Short<Omit<OptionsOf<ExplainRequest>, "topics">>,
+  ): Explanation;
   explain(topics: NewTopics, options?: Omit<OptionsOf<ExplainRequest>, "topics">): Explanation;
   /** Compares this cluster with another, or with a plan. A note says if their rules differ. */
   diff(after: CurrentLike, options?: OptionsOf<DiffOptions>): Diff;
+  /** Checks the topics against the brokers and rules. */
+  audit(options?: Short<OptionsOf<AuditRequest>>): Audit;
   audit(options?: OptionsOf<AuditRequest>): Audit;
+  /** Recommends the brokers of the canary pod and the interval, with alternatives. */
+  recommend(options?: Short<OptionsOf<RecommendRequest>>): Recommendation;
   recommend(options?: OptionsOf<RecommendRequest>): Recommendation;
+  /** Predicts problems during topic creation or a canary deployment. */
+  preflight(options?: Short<OptionsOf<PreflightRequest>>): Preflight;
   preflight(options?: OptionsOf<PreflightRequest>): Preflight;
+  /** Finds the partitions exposed to a pod, rack or set of brokers. */
+  blastRadius(brokerIds?: BrokerIds, options?: OptionsAfterIds<BlastRadiusRequest>): BlastRadius;
+  blastRadius(options?: Short<OptionsOf<BlastRadiusRequest>>): BlastRadius;
   blastRadius(options?: OptionsOf<BlastRadiusRequest>): BlastRadius;
+  /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
+  rollout(options?: Short<OptionsOf<RolloutRequest>>): Rollout;
   rollout(options?: OptionsOf<RolloutRequest>): Rollout;
+  /** Compares the exposure and cost of canary intervals, pod sizes and plans. */
   compare(choices: readonly Choice[], options?: OptionsOf<CompareOptions>): Comparison;
+  /** Finds replicas on disk that are unknown to the controller (KIP-550). */
   findStrays(options?: OptionsOf<StraysRequest>): Strays;
+  /** Computes the current hashes of topics and their subscribed groups. */
   topicHashes(): TopicHashes;
+  /** Plans the fewest moves that make every partition satisfy the rules. */
+  isolate(options?: Short<OptionsOf<ReassignRequest>>): Reassigned;
   isolate(options?: OptionsOf<ReassignRequest>): Reassigned;
+  /** Plans to move all replicas off the given brokers. */
+  drain(brokerIds: BrokerIds, options?: OptionsAfterIds<ReassignRequest & DrainTargets>): Reassigned;
+  drain(options: Short<OptionsOf<ReassignRequest> & NamedBrokers & DrainTargets>): Reassigned;
   drain(options: OptionsOf<ReassignRequest> & NamedBrokers & DrainTargets): Reassigned;
+  /** Plans to move replicas onto the given brokers, such as new ones, until they match the others. */
+  fill(brokerIds: BrokerIds, options?: OptionsAfterIds<ReassignRequest>): Reassigned;
+  fill(options: Short<OptionsOf<ReassignRequest> & NamedBrokers>): Reassigned;
   fill(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
+  /** Plans to replace duplicate replicas and those on unregistered brokers, and to maximize rack spread. */
+  fix(options?: Short<OptionsOf<ReassignRequest>>): Reassigned;
   fix(options?: OptionsOf<ReassignRequest>): Reassigned;
+  /** Plans to add or remove replicas. */
+  changeReplicationFactor(replicationFactor: number, options?: Short<OptionsOf<ReassignRequest>>): Reassigned;
   changeReplicationFactor(replicationFactor: number, options?: OptionsOf<ReassignRequest>): Reassigned;
+  /** Plans to even out bytes and topics within each pod, within `maxMoves` and `maxBytes`. */
+  rebalance(options?: Short<OptionsOf<ReassignRequest>>): Reassigned;
   rebalance(options?: OptionsOf<ReassignRequest>): Reassigned;
+  /** Plans to balance preferred leaders by reordering replicas only. */
+  balanceLeaders(brokerIds?: BrokerIds, options?: OptionsAfterIds<BalanceLeadersRequest>): Reassigned;
+  balanceLeaders(options?: Short<OptionsOf<BalanceLeadersRequest>>): Reassigned;
   balanceLeaders(options?: OptionsOf<BalanceLeadersRequest>): Reassigned;
+  /** Proposes a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions. */
+  generate(options?: Short<OptionsOf<GenerateRequest>>): Generated;
   generate(options?: OptionsOf<GenerateRequest>): Generated;
+  /** Returns the result of `generate` exactly as Kafka's tool prints it. */
+  generateText(options?: Short<OptionsOf<GenerateRequest>>): string;
   generateText(options?: OptionsOf<GenerateRequest>): string;
+  /** Checks a plan from any tool against the cluster. */
+  validate(plan: PlanInput, options?: Short<OptionsOf<ValidateRequest>>): Validation;
   validate(plan: PlanInput, options?: OptionsOf<ValidateRequest>): Validation;
+  /** Estimates a plan's cost: bytes, time, leaders, consumer groups and strays. */
+  impact(plan: PlanInput, options?: Short<OptionsOf<ImpactRequest>>): Impact;
   impact(plan: PlanInput, options?: OptionsOf<ImpactRequest>): Impact;
+  /** Splits a plan into sequential batches. */
+  batches(plan: PlanInput, options?: Short<OptionsOf<BatchesRequest>>): Batches;
   batches(plan: PlanInput, options?: OptionsOf<BatchesRequest>): Batches;
+  /** Returns the rollback plan. */
   rollback(plan: PlanInput, options?: { half?: Half | null }): Results["rollback"];
+  /** Lists partitions not led by their preferred leader. To give options without a plan, pass `null` first. */
+  elect(plan?: PlanInput | null, options?: Short<OptionsOf<ElectRequest>>): Results["elect"];
   elect(plan?: PlanInput | null, options?: OptionsOf<ElectRequest>): Results["elect"];
+  /** Returns a plan with its starting state as JSON, so that `applyStep` can detect that it is stale. */
   savePlan(plan: PlanInput): string;
+  /** Returns the records that publish or withdraw the cluster's pods and rules. */
+  publishStep(options?: Short<OptionsOf<PublishStepRequest>>): PublishStep;
+  /** Returns the requests that create a placement, or why it is rejected. */
+  createStep(placement: PlanInput, options?: Omit<OptionsOf<CreateStepRequest>, "placement">): CreateStep;
 }
 
 /**
  * Places topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
- * @group Start here
+ * @group Placers
  */
 export function place(request: PlaceRequest): Placement;
 
-/** Returns the placement as JSON, byte-identical across engines. */
+/**
+ * Returns the placement as JSON, byte-identical across engines.
+ * @group Placers
+ */
 export function placeJson(request: PlaceRequest): string;
 
-/** Returns the placement with each topic's replicas and specs as Int32Arrays, for large topics. */
+/**
+ * Returns the placement with each topic's replicas and specs as Int32Arrays, for large topics.
+ * @group Placers
+ */
 export function placeFlat(request: PlaceRequest): FlatPlacement;
 
-/** Reads brokers from text: a table or JSON, with racks and pods from maps in JSON text. */
+/**
+ * Reads brokers from text: a table or JSON, with racks and pods from maps in JSON text.
+ * @group Files
+ */
 export function readBrokers(
   text: string,
   options?: { racks?: string | null; pods?: string | null } | null,
 ): BrokersText;
 
-/** Reads the output of `kcat -L -J`. */
+/**
+ * Reads the output of `kcat -L -J`.
+ * @group Files
+ */
 export function readMetadata(text: string): Metadata;
 
 /** A snapshot that also has the quorum, disk capacities or throttles. */
@@ -391,6 +495,7 @@ export interface GroupLike {
 /**
  * Serializes a cluster as JSON (`Snapshot`). Requests accept it wherever they take brokers, topics, log directories,
  * groups or a Kafka version as text.
+ * @group Files
  */
 export function snapshot(request: SnapshotRequest): string;
 
@@ -464,6 +569,7 @@ export type PlatformaticReassignments = {
  *
  * Python clients (`confluent-kafka`, `kafka-python`, `aiokafka`) are supported as JSON. Clients that cannot assign
  * replicas are rejected with a suggested alternative.
+ * @group Start here
  */
 export function toClientCall(
   placement: PlacementLike | PlanLike,
@@ -495,15 +601,31 @@ export function toClientCall(
   client: "@platformatic/kafka",
   call: "alterPartitionReassignments",
 ): PlatformaticReassignments;
+export function toClientCall(
+  result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike },
+  client: "kafkajs",
+  call: "alterPartitionReassignments",
+): KafkajsReassignments;
+export function toClientCall(
+  result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike },
+  client: "@platformatic/kafka",
+  call: "alterPartitionReassignments",
+): PlatformaticReassignments;
 export function toClientCall(placement: PlacementLike | PlanLike, client: string, call: string): unknown;
 
 /** Selects one of the two plans in `kafka-reassign-partitions --generate` output. */
 export type Half = "current" | "proposed";
 
-/** Parses any supported input: Kafka tool or kcat output, plans, and Cruise Control or topicctl JSON. */
+/**
+ * Parses any supported input: Kafka tool or kcat output, plans, and Cruise Control or topicctl JSON.
+ * @group Files
+ */
 export function parse(text: string, options?: ParseOptions | null): Document;
 
-/** Converts input to another format. `topic` names the topic if either format holds only one. */
+/**
+ * Converts input to another format. `topic` names the topic if either format holds only one.
+ * @group Files
+ */
 export function convert(text: string, to: WritableFormat, options?: ConvertOptions | null): string;
 
 /**
@@ -513,16 +635,28 @@ export function convert(text: string, to: WritableFormat, options?: ConvertOptio
  */
 export type CurrentLike = string | object;
 
-/** Proposes a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions. */
+/**
+ * Proposes a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions.
+ * @group Placers
+ */
 export function generate(request: GenerateRequest): Generated;
 
-/** Returns the result of `generate` exactly as Kafka's tool prints it. */
+/**
+ * Returns the result of `generate` exactly as Kafka's tool prints it.
+ * @group Placers
+ */
 export function generateText(request: GenerateRequest): string;
 
-/** Compares two assignments, or an assignment and a plan, given as text in any format or as plain data. */
+/**
+ * Compares two assignments, or an assignment and a plan, given as text in any format or as plain data.
+ * @group Plans
+ */
 export function diff(before: CurrentLike, after: CurrentLike, options?: DiffOptions | null): Diff;
 
-/** Checks a plan against brokers, rules and current topics. Omitted inputs are not checked. */
+/**
+ * Checks a plan against brokers, rules and current topics. Omitted inputs are not checked.
+ * @group Plans
+ */
 export function validate(request: ValidateRequest): Validation;
 
 // --- Reports -------------------------------------------------------------------------------------------------------
@@ -547,31 +681,64 @@ export type NamedBrokers =
   | { rack: string; pod?: null; brokerIds?: null }
   | { brokerIds: readonly number[] | string; pod?: null; rack?: null };
 
-/** Makes every partition satisfy the rules. Compliant replicas stay, in order. */
+/**
+ * Makes every partition satisfy the rules. Compliant replicas stay, in order.
+ * @group Planners
+ */
 export function isolate(request: ReassignRequest): Reassigned;
-/** Moves all replicas off the given brokers. */
+/**
+ * Moves all replicas off the given brokers.
+ * @group Planners
+ */
 export function drain(request: ReassignRequest & NamedBrokers & DrainTargets): Reassigned;
-/** Moves replicas onto the given brokers, such as new ones, until they match the others. */
+/**
+ * Moves replicas onto the given brokers, such as new ones, until they match the others.
+ * @group Planners
+ */
 export function fill(request: ReassignRequest & NamedBrokers): Reassigned;
-/** Replaces duplicate replicas and those on unregistered brokers, and maximizes rack spread. */
+/**
+ * Replaces duplicate replicas and those on unregistered brokers, and maximizes rack spread.
+ * @group Planners
+ */
 export function fix(request: ReassignRequest): Reassigned;
-/** Adds or removes replicas. */
+/**
+ * Adds or removes replicas.
+ * @group Planners
+ */
 export function changeReplicationFactor(request: ReassignRequest & { replicationFactor: number }): Reassigned;
-/** Balances preferred leaders by reordering replicas only. */
+/**
+ * Balances preferred leaders by reordering replicas only.
+ * @group Planners
+ */
 export function balanceLeaders(request: BalanceLeadersRequest): Reassigned;
-/** Evens out bytes and topics within each pod, within `maxMoves` and `maxBytes`. */
+/**
+ * Evens out bytes and topics within each pod, within `maxMoves` and `maxBytes`.
+ * @group Planners
+ */
 export function rebalance(request: ReassignRequest): Reassigned;
 
-/** Splits a plan into sequential batches. */
+/**
+ * Splits a plan into sequential batches.
+ * @group Plans
+ */
 export function batches(request: BatchesRequest): Batches;
 
-/** Returns the rollback plan. `current` is the assignment before `plan` runs. */
+/**
+ * Returns the rollback plan. `current` is the assignment before `plan` runs.
+ * @group Plans
+ */
 export function rollback(request: RollbackRequest): Results["rollback"];
 
-/** Lists partitions not led by their preferred leader, as input for kafka-leader-election. */
+/**
+ * Lists partitions not led by their preferred leader, as input for kafka-leader-election.
+ * @group Plans
+ */
 export function elect(request: ElectRequest): Results["elect"];
 
-/** Checks the current topics against brokers and rules. */
+/**
+ * Checks the current topics against brokers and rules.
+ * @group Reports
+ */
 export function audit(request: AuditRequest): Audit;
 
 /** Other intervals and sizes of the canary pod to compare. */
@@ -580,10 +747,16 @@ export interface WhatIfChoices {
   podSizes?: readonly number[] | null;
 }
 
-/** Recommends the brokers of the canary pod and the interval, with alternatives. */
+/**
+ * Recommends the brokers of the canary pod and the interval, with alternatives.
+ * @group Reports
+ */
 export function recommend(request: RecommendRequest): Recommendation;
 
-/** Predicts problems during topic creation or a canary deployment. */
+/**
+ * Predicts problems during topic creation or a canary deployment.
+ * @group Reports
+ */
 export function preflight(request: PreflightRequest): Preflight;
 
 /** A canary rule, its pod, and a reassignment method, which defaults to the fewest moves. */
@@ -601,19 +774,34 @@ export interface Choice {
   plan?: PlanLike | null;
 }
 
-/** Compares the exposure and cost of canary intervals, pod sizes and plans on one cluster. */
+/**
+ * Compares the exposure and cost of canary intervals, pod sizes and plans on one cluster.
+ * @group Reports
+ */
 export function compare(request: CompareRequest): Comparison;
 
-/** Finds the partitions exposed to a pod, rack or set of brokers. */
+/**
+ * Finds the partitions exposed to a pod, rack or set of brokers.
+ * @group Reports
+ */
 export function blastRadius(request: BlastRadiusRequest): BlastRadius;
 
-/** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
+/**
+ * Orders brokers for a deployment: canary pod first, in groups that can restart together.
+ * @group Reports
+ */
 export function rollout(request: RolloutRequest): Rollout;
 
-/** Merges several inputs into one cluster, field by field. Inputs that agree give the same result in any order. */
+/**
+ * Merges several inputs into one cluster, field by field. Inputs that agree give the same result in any order.
+ * @group Files
+ */
 export function merge(request: MergeRequest): Merged;
 
-/** Returns a plan with its starting state as JSON, so that `applyStep` can detect that it is stale. */
+/**
+ * Returns a plan with its starting state as JSON, so that `applyStep` can detect that it is stale.
+ * @group Plans
+ */
 export function savePlan(request: SavePlanRequest): string;
 
 /** An action that Kafka rejected. */
@@ -624,7 +812,10 @@ export interface ActionFailure {
   error: string;
 }
 
-/** Returns the next actions for applying a plan, or the reason to wait or stop. Store the journal before acting. */
+/**
+ * Returns the next actions for applying a plan, or the reason to wait or stop. Store the journal before acting.
+ * @group Your own driver
+ */
 export function applyStep(request: ApplyStepRequest): ApplyStep;
 
 /** A command that the driver has started. */
@@ -742,10 +933,16 @@ export interface ProbeThresholds {
   baselineSeconds?: number | null;
 }
 
-/** Compares each broker that has a new build with those that have the old one, over the same period. */
+/**
+ * Compares each broker that has a new build with those that have the old one, over the same period.
+ * @group Your own driver
+ */
 export function probeVerdict(request: ProbeVerdictRequest): ProbeVerdict;
 
-/** Returns the next step of comparing the canary brokers with the others. */
+/**
+ * Returns the next step of comparing the canary brokers with the others.
+ * @group Your own driver
+ */
 export function probeStep(request: ProbeStepRequest): ProbeStep;
 
 /** The host that a broker advertises. */
@@ -754,10 +951,16 @@ export interface BrokerHost {
   host: string;
 }
 
-/** Returns the next actions of a canary deployment, or the reason to wait or stop. Store the journal before acting. */
+/**
+ * Returns the next actions of a canary deployment, or the reason to wait or stop. Store the journal before acting.
+ * @group Your own driver
+ */
 export function deployStep(request: DeployStepRequest): DeployStep;
 
-/** Places topics as `place` does and explains each replica's location. */
+/**
+ * Places topics as `place` does and explains each replica's location.
+ * @group Placers
+ */
 export function explain(request: ExplainRequest): Explanation;
 
 /** A partition's log on its leader: offsets and bytes. */
@@ -773,7 +976,10 @@ export interface LogState {
   segments?: readonly (readonly [base: Wide, size: Wide])[] | null;
 }
 
-/** Estimates a plan's cost: bytes, time, leaders, consumer groups, strays (KIP-1101, KIP-550, KIP-1023). */
+/**
+ * Estimates a plan's cost: bytes, time, leaders, consumer groups, strays (KIP-1101, KIP-550, KIP-1023).
+ * @group Plans
+ */
 export function impact(request: ImpactRequest): Impact;
 
 /** A log on a broker's disk, from kafka-log-dirs, the API, or a directory listing. */
@@ -806,22 +1012,40 @@ export type LogDirsLike =
     }[]
   | readonly DescribedLogDirs[];
 
-/** Finds replicas on disk that are unknown to the controller (KIP-550). */
+/**
+ * Finds replicas on disk that are unknown to the controller (KIP-550).
+ * @group Reports
+ */
 export function findStrays(request: StraysRequest): Strays;
 
-/** Computes Kafka's topic hash (KIP-1101, Kafka 4.1 and later). */
+/**
+ * Computes Kafka's topic hash (KIP-1101, Kafka 4.1 and later).
+ * @group Hashes and copies
+ */
 export function topicHash(request: TopicHashRequest): Hash;
 
-/** Computes the current hashes of topics and their subscribed groups. */
+/**
+ * Computes the current hashes of topics and their subscribed groups.
+ * @group Hashes and copies
+ */
 export function topicHashes(request: TopicHashesRequest): TopicHashes;
 
-/** Computes Kafka's group hash from topic hashes. */
+/**
+ * Computes Kafka's group hash from topic hashes.
+ * @group Hashes and copies
+ */
 export function groupHash(request: GroupHashRequest): Hash;
 
-/** Computes the start offset of an empty or returning follower (KIP-1023). Flags default to false. */
+/**
+ * Computes the start offset of an empty or returning follower (KIP-1023). Flags default to false.
+ * @group Hashes and copies
+ */
 export function followerStart(request: FollowerStartRequest): Results["followerStart"];
 
-/** Estimates the minimum copy time. Rates are in bytes per second. */
+/**
+ * Estimates the minimum copy time. Rates are in bytes per second.
+ * @group Hashes and copies
+ */
 export function copyTime(request: CopyTimeRequest): CopyTime;
 
 /** The traffic class: clients that run a new build first, or all others. */
@@ -842,7 +1066,10 @@ export interface Partitioner {
   ): number;
 }
 
-/** Creates a partitioner for one topic, using Kafka's algorithm within the traffic's partitions. Recreate it when the topic grows. */
+/**
+ * Creates a partitioner for one topic, using Kafka's algorithm within the traffic's partitions. Recreate it when the topic grows.
+ * @group Canary clients
+ */
 export function partitioner(
   producer: Producer & {
     /** The topic name, used in errors. Required if the rule exempts topics by name or prefix. */
@@ -853,6 +1080,7 @@ export function partitioner(
 /**
  * Creates a kafkajs partitioner: `kafka.producer({ createPartitioner: createPartitioner({ canary: { interval: 10 },
  * traffic: "canary" }) })`.
+ * @group Canary clients
  */
 export function createPartitioner(
   producer: Omit<Producer, "partitions"> | ClusterProducer,
@@ -864,6 +1092,7 @@ export function createPartitioner(
 
 /**
  * Creates a `partitioner` for `@platformatic/kafka`. Load the topics first: `await producer.metadata({ topics })`.
+ * @group Canary clients
  */
 export function canaryPartitioner(
   producer: Omit<Producer, "partitions"> | ClusterProducer,
@@ -876,10 +1105,16 @@ export function canaryPartitioner(
 /** The options of a plug-in, with a cluster in place of its rule. */
 export type ClusterProducer = Omit<Producer, "partitions" | "canary"> & { canary: Cluster };
 
-/** Returns the partition for each key. Use `null` for a keyless record. */
+/**
+ * Returns the partition for each key. Use `null` for a keyless record.
+ * @group Canary clients
+ */
 export function partitionFor(request: PartitionForRequest): KeyPartitions;
 
-/** Computes how many keys change partition when a topic grows. */
+/**
+ * Computes how many keys change partition when a topic grows.
+ * @group Canary clients
+ */
 export function keyGrowth(request: KeyGrowthRequest): KeyGrowth;
 
 /** A member of a consumer group. */
@@ -897,14 +1132,26 @@ export interface Member {
   generation?: number | null;
 }
 
-/** Assigns partitions as the group coordinator does, restricting canary members to canary partitions. */
+/**
+ * Assigns partitions as the group coordinator does, restricting canary members to canary partitions.
+ * @group Canary clients
+ */
 export function assignPartitions(request: AssignPartitionsRequest): Assigned;
 
-/** Returns the records that publish or withdraw a cluster's pods and rules, and how they change what it has. */
+/**
+ * Returns the records that publish or withdraw a cluster's pods and rules, and how they change what it has.
+ * @group Your own driver
+ */
 export function publishStep(request: PublishStepRequest): PublishStep;
 
-/** Returns the requests that create a placement on a cluster, or why it is rejected. `podstripe/kafka` sends them. */
+/**
+ * Returns the requests that create a placement on a cluster, or why it is rejected. `podstripe/kafka` sends them.
+ * @group Your own driver
+ */
 export function createStep(request: CreateStepRequest): CreateStep;
 
-/** Returns what a run must do next to take, keep or release the lease of a cluster. */
+/**
+ * Returns what a run must do next to take, keep or release the lease of a cluster.
+ * @group Your own driver
+ */
 export function leaseStep(request: LeaseStepRequest): LeaseStep;

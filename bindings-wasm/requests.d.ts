@@ -1404,3 +1404,20 @@ export interface ValidateRequest {
   /** Whether to judge as `apply` does without options. The errors are then what it would refuse on this input. */
   forApply?: boolean | null;
 }
+
+/** The options of `load` and of methods that also take one item. */
+export type ListOption =
+  | "brokerIds"
+  | "demoted"
+  | "exclude"
+  | "excludeBrokers"
+  | "excludeTopics"
+  | "exposedBrokers"
+  | "groupIds"
+  | "groups"
+  | "include"
+  | "podOrder"
+  | "retiring"
+  | "rules"
+  | "to"
+  | "topics";

@@ -2,8 +2,8 @@
 // The requests and results of `load` and of a cluster's methods.
 import { CALLS } from "./calls.js";
 import { CLUSTER, isBytes, isMissing, withFields } from "./fields.js";
-import { METHODS } from "./methods.js";
 import { seeded } from "./seed.js";
+import { positionalFields, withLists } from "./short-forms.js";
 import { parseResult } from "./summary.js";
 
 const SEEDED = /^(place|addPartitions|explain|generate)/;
@@ -30,17 +30,17 @@ function listOf(inputs) {
  * @param {unknown} inputs
  * @param {unknown} options
  */
-export const loadRequest = (inputs, options) => withFields(options, { inputs: listOf(inputs) });
+export const loadRequest = (inputs, options) => withLists("load", withFields(options, { inputs: listOf(inputs) }));
 
 /**
  * @param {string} name
  * @param {unknown[]} values the positional fields, and then the options
  */
 export function methodRequest(name, values) {
-  const positional = METHODS[/** @type {keyof typeof METHODS} */ (name)];
+  const positional = positionalFields(name, values);
   const given = positional.map((field, at) => [field, values[at]]);
   const fields = Object.fromEntries(given.filter(([, value]) => !isMissing(value)));
-  const request = withFields(values[positional.length], fields);
+  const request = withLists(name, withFields(values[positional.length], fields));
   return SEEDED.test(name) ? seeded(request) : request;
 }
 

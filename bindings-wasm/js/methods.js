@@ -32,3 +32,33 @@ export const METHODS = {
   publishStep: [],
   createStep: ["placement"],
 };
+
+/** The methods that select brokers, and may take their ids first. */
+export const SELECTORS = ["drain", "fill", "balanceLeaders", "blastRadius"];
+
+/** By call, the lists for which one item can stand, and the form of that item. */
+export const ITEM_FORMS = {
+  load: { groups: "group", rules: "rule", retiring: "id", demoted: "id" },
+  addPartitions: { brokerIds: "id", excludeBrokers: "id", rules: "rule" },
+  place: { topics: "topic", brokerIds: "id", excludeBrokers: "id", rules: "rule" },
+  generate: { brokerIds: "id", rules: "rule" },
+  generateText: { brokerIds: "id", rules: "rule" },
+  isolate: { topics: "name", excludeTopics: "name", rules: "rule" },
+  drain: { brokerIds: "id", topics: "name", excludeTopics: "name", rules: "rule", to: "id" },
+  fill: { brokerIds: "id", topics: "name", excludeTopics: "name", rules: "rule" },
+  fix: { topics: "name", excludeTopics: "name", rules: "rule" },
+  changeReplicationFactor: { topics: "name", excludeTopics: "name", rules: "rule" },
+  balanceLeaders: { brokerIds: "id", topics: "name", excludeTopics: "name", rules: "rule" },
+  rebalance: { topics: "name", excludeTopics: "name", rules: "rule" },
+  batches: { rules: "rule" },
+  elect: { rules: "rule" },
+  validate: { rules: "rule" },
+  audit: { rules: "rule" },
+  preflight: { topics: "topic", rules: "rule" },
+  recommend: { include: "id", exclude: "id", rules: "rule" },
+  rollout: { podOrder: "name", rules: "rule" },
+  blastRadius: { brokerIds: "id", groupIds: "name", rules: "rule" },
+  explain: { topics: "topic", brokerIds: "id", excludeBrokers: "id", rules: "rule" },
+  impact: { exposedBrokers: "id", rules: "rule" },
+  publishStep: { rules: "rule" },
+};

@@ -22,6 +22,7 @@ class Field:
     python: str
     doc: str
     is_required: bool
+    kind: str
 
 
 def requests(core: Core) -> dict[str, list[Field]]:
@@ -30,7 +31,8 @@ def requests(core: Core) -> dict[str, list[Field]]:
     for call, fields in core.requests.items():
         for name, kind, doc, is_required in fields:
             typescript, python = SETTINGS["kinds"][kind]
-            calls.setdefault(call, []).append(Field(name, typescript, python, " ".join(doc.split()), is_required))
+            field = Field(name, typescript, python, " ".join(doc.split()), is_required, kind)
+            calls.setdefault(call, []).append(field)
     return calls
 
 
@@ -47,3 +49,19 @@ def methods(core: Core) -> dict[str, list[Field]]:
 def by_position(fields: list[Field]) -> list[Field]:
     """Returns the fields that a method takes by position."""
     return [field for field in fields if field.is_required or field.name in ("plan", "partitions")]
+
+
+def leading_ids(fields: list[Field]) -> list[Field]:
+    """Returns the ids that a method takes first if it selects brokers, as in `drain([1])`."""
+    selects = any(field.name == "rack" for field in fields)
+    return [field for field in fields if selects and field.name == "brokerIds"]
+
+
+def item_forms(core: Core) -> dict[str, dict[str, str]]:
+    """Returns the fields of `load` and of each method for which one item can stand, with the form of that item."""
+    items, calls = SETTINGS["items"], {"load": requests(core)["load"]} | methods(core)
+    forms = {
+        call: {field.name: items[field.kind]["form"] for field in fields if field.kind in items}
+        for call, fields in calls.items()
+    }
+    return {call: fields for call, fields in forms.items() if fields}

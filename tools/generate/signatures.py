@@ -7,9 +7,10 @@ import re
 import textwrap
 import tomllib
 from collections.abc import Collection
+from dataclasses import replace
 from pathlib import Path
 
-from declared import Field, by_position, methods, requests
+from declared import SETTINGS, Field, by_position, item_forms, leading_ids, methods, requests
 from python import PACKAGE, formatted, homes_of, snake_case
 from schemas import ROOT, Core, target
 
@@ -27,6 +28,7 @@ from typing import TYPE_CHECKING, Any, Literal, Never
 from . import _native
 from ._dispatch import call, prepared
 from ._loaded import Loaded
+from ._short_forms import with_lists
 {cluster}
 if TYPE_CHECKING:
     from ._native import Placement
@@ -43,7 +45,10 @@ def files(core: Core, calls: Collection[str]) -> dict[str, str]:
     )
     functions = "".join(_function(core, call, fields) for call, fields in requests(core).items() if call in calls)
     members = "".join(_method(core, call, fields) for call, fields in methods(core).items())
+    forms = {call: {snake_case(name): form for name, form in own.items()} for call, own in item_forms(core).items()}
     texts = {
+        "_item_forms.py": '"""By call, the lists for which one item can stand, and the form of that item."""\n'
+        + f"ITEM_FORMS = {forms}\n",
         "_calls.py": '"""`load`, and the functions that take a cluster in pieces."""\n'
         + f"{IMPORTS.format(cluster='from ._cluster import Cluster')}{results}{functions}",
         "_methods.py": f'"""The reports and planners of `Cluster`."""\n{IMPORTS.format(cluster="")}{results}'
@@ -57,8 +62,9 @@ def _function(core: Core, call: str, fields: list[Field]) -> str:
     docstring = _docstring(name, fields, "    ", has_example=True)
     if call == "load":
         inputs, *options = fields
-        parameters = ", ".join([f"*inputs: {inputs.python}", *map(_keyword, options)])
-        return f"def load({parameters}) -> Cluster:\n{docstring}    return Cluster(_native.Model(prepared(locals())))\n"
+        parameters = ", ".join([f"*inputs: {inputs.python}", *map(_keyword, map(_or_item, options))])
+        body = 'return Cluster(_native.Model(prepared(with_lists("load", locals()))))'
+        return f"def load({parameters}) -> Cluster:\n{docstring}    {body}\n"
     released = dict(re.findall(r"takes (\w+) at (\d+)", "\n".join(RELEASED.get(f"podstripe.{name}", ()))))
     first = [field for field in fields if snake_case(field.name) in released]
     first.sort(key=lambda field: released[snake_case(field.name)])
@@ -68,12 +74,16 @@ def _function(core: Core, call: str, fields: list[Field]) -> str:
 
 
 def _method(core: Core, call: str, fields: list[Field]) -> str:
-    # A method that selects brokers takes their ids first, as in `drain([1])`.
-    selects = any(field.name == "rack" for field in fields)
-    leading = by_position(fields) or [field for field in fields if selects and field.name == "brokerIds"]
-    parameters = _parameters(fields, leading, "None")
+    fields = [_or_item(field) for field in fields]
+    parameters = _parameters(fields, by_position(fields) or leading_ids(fields), "None")
     docstring = _docstring(snake_case(call), fields, "        ", has_example=False)
     return _definition(core, call, f"self, {parameters}", docstring, "    ")
+
+
+def _or_item(field: Field) -> Field:
+    """Returns a field whose type also admits one item in place of a list."""
+    item = SETTINGS["items"].get(field.kind, {}).get("python")
+    return replace(field, python=f"{field.python} | {item}") if item else field
 
 
 def _definition(core: Core, call: str, parameters: str, docstring: str, indent: str) -> str:

@@ -8,7 +8,7 @@ import textwrap
 import tomllib
 from pathlib import Path
 
-from declared import SETTINGS, Field, by_position, methods, requests
+from declared import SETTINGS, Field, by_position, item_forms, leading_ids, methods, requests
 from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants
 
 BIN = ROOT / "tools/npm/node_modules/.bin"
@@ -22,12 +22,17 @@ def files(core: Core) -> dict[str, str]:
     kinds = {name: "data" if target(result) else "text" for name, result in core.calls.items()}
     exports = f"export const {{ {', '.join([*core.calls, *NOT_CALLS])} }} = api;"
     positional = {call: [each.name for each in by_position(fields)] for call, fields in methods(core).items()}
+    selectors = [call for call, fields in methods(core).items() if leading_ids(fields)]
     reads = {name: core.reads[name] for name in ("PARTS", "TOPIC_CONFIGS", "BROKER_CONFIGS", "PROBES")}
     reads["CREATE_PARTS"] = [part for parts in core.reads["READS"]["createStep"].values() for part in parts]
     texts = {
         "bindings-wasm/requests.d.ts": _requests(core),
         "bindings-wasm/js/methods.js": "/** The methods of a cluster, with the fields that each takes by position. */\n"
-        f"export const METHODS = {json.dumps(positional)};",
+        f"export const METHODS = {json.dumps(positional)};\n\n"
+        "/** The methods that select brokers, and may take their ids first. */\n"
+        f"export const SELECTORS = {json.dumps(selectors)};\n\n"
+        "/** By call, the lists for which one item can stand, and the form of that item. */\n"
+        f"export const ITEM_FORMS = {json.dumps(item_forms(core))};",
         "bindings-wasm/js/kafka/reads.js": "// @ts-check\n// What to read from a live cluster.\n"
         + "".join(f"export const {name} = /** @type {{const}} */ ({json.dumps(it)});" for name, it in reads.items()),
         "bindings-wasm/results.d.ts": _declarations(core),
@@ -76,6 +81,9 @@ def _requests(core: Core) -> str:
         text += f"\nexport interface {name} {{\n{members}}}\n"
     types = " ".join(re.sub(r"/\*.*?\*/", "", kinds[0]) for kinds in SETTINGS["kinds"].values())
     used = {name for name in re.findall(r"\b[A-Z]\w+", types) if re.search(rf"[ <(]{name}\b", text)}
+    lists = " | ".join(sorted({f'"{name}"' for fields in item_forms(core).values() for name in fields}))
+    text += "\n/** The options of `load` and of methods that also take one item. */\n"
+    text += f"export type ListOption = {lists};\n"
     return f'import type {{ {", ".join(sorted(used - BUILT_IN))} }} from "./index.js";\n{text}'
 
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, Never
 from . import _native
 from ._cluster import Cluster
 from ._dispatch import call, prepared
+from ._short_forms import with_lists
 
 if TYPE_CHECKING:
     from ._native import Placement
@@ -79,16 +80,16 @@ def load(
     brokers: BrokersLike | None = None,
     current: CurrentLike | None = None,
     log_dirs: LogDirsLike | None = None,
-    groups: GroupsLike | None = None,
+    groups: GroupsLike | Mapping[str, Any] | None = None,
     voters: Sequence[int] | TextLike | None = None,
     canary: CanaryLike | None = None,
-    rules: RulesLike | None = None,
+    rules: RulesLike | Mapping[str, Any] | None = None,
     rack_aware: bool | None = None,
     min_insync_replicas: int | None = None,
     kafka_version: str | None = None,
     cluster_id: str | None = None,
-    retiring: IdsLike | None = None,
-    demoted: IdsLike | None = None,
+    retiring: IdsLike | int | None = None,
+    demoted: IdsLike | int | None = None,
 ) -> Cluster:
     """Load a cluster from snapshots and tool outputs in any format, parsing each once.
 
@@ -128,7 +129,7 @@ def load(
     >>> cluster.after(plan).blast_radius(pod="canary").radius.hosted
     Share(part=1, whole=2, percent='50')
     """
-    return Cluster(_native.Model(prepared(locals())))
+    return Cluster(_native.Model(prepared(with_lists("load", locals()))))
 
 
 def place(

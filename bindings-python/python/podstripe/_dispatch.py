@@ -10,6 +10,7 @@ from . import _deprecated, _native
 from ._folders import topics_of
 from ._loaded import Loaded
 from ._place import seed_or_drawn
+from ._short_forms import with_lists
 from ._types import Group, Rule, Topic
 
 PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
@@ -23,6 +24,8 @@ SEEDED = ("place", "addPartitions", "explain", "generate", "generateText")
 def call(name: str, arguments: dict[str, Any]) -> Any:
     """Runs a call, on the cluster among its arguments if there is one. Any further cluster is read as a snapshot."""
     given = {key: value for key, value in arguments.items() if key not in ("self", "unlisted") and value is not None}
+    if "self" in arguments:
+        given = with_lists(name, given)
     request = prepared(given | arguments.get("unlisted", {}))
     if name in SEEDED:
         request["seed"] = seed_or_drawn(request.get("seed"))

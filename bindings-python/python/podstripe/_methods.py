@@ -77,11 +77,11 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
         balance: bool | None = None,
-        broker_ids: IdsLike | None = None,
-        exclude_brokers: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
+        exclude_brokers: IdsLike | int | None = None,
         max_disk_percent: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         allow_protected_growth: bool | None = None,
         expected_bytes: int | str | None = None,
@@ -136,8 +136,8 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
         balance: bool | None = None,
-        broker_ids: IdsLike | None = None,
-        exclude_brokers: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
+        exclude_brokers: IdsLike | int | None = None,
         max_disk_percent: int | None = None,
         default_partitions: int | None = None,
         default_replication_factor: int | None = None,
@@ -146,7 +146,7 @@ class Methods(Loaded):
         cluster_partitions: int | None = None,
         cluster_replication_factor: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         min_insync_replicas: int | None = None,
         kafka_version: str | None = None,
@@ -199,7 +199,7 @@ class Methods(Loaded):
         *,
         kafka_version: str | None = None,
         topics_to_move: NamesLike | None = None,
-        broker_ids: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
         replication_factor: int | None = None,
         max_disk_percent: int | None = None,
         seed: int | None = None,
@@ -209,7 +209,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Generated:
         """Propose a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions.
@@ -244,7 +244,7 @@ class Methods(Loaded):
         *,
         kafka_version: str | None = None,
         topics_to_move: NamesLike | None = None,
-        broker_ids: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
         replication_factor: int | None = None,
         max_disk_percent: int | None = None,
         seed: int | None = None,
@@ -254,7 +254,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> str:
         """Return the result of `generate` exactly as Kafka's tool prints it.
@@ -298,7 +298,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
         throttle: int | str | None = None,
@@ -339,7 +339,7 @@ class Methods(Loaded):
 
     def drain(
         self,
-        broker_ids: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
@@ -356,9 +356,9 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
-        to: IdsLike | None = None,
+        to: IdsLike | int | None = None,
         bytes_only: bool | None = None,
         throttle: int | str | None = None,
     ) -> Reassigned:
@@ -400,7 +400,7 @@ class Methods(Loaded):
 
     def fill(
         self,
-        broker_ids: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
@@ -417,7 +417,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
         throttle: int | str | None = None,
@@ -473,7 +473,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
         throttle: int | str | None = None,
@@ -526,7 +526,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
         throttle: int | str | None = None,
@@ -565,7 +565,7 @@ class Methods(Loaded):
 
     def balance_leaders(
         self,
-        broker_ids: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
@@ -575,7 +575,7 @@ class Methods(Loaded):
         exclude_topics: Sequence[str] | None = None,
         internal_topics: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Reassigned:
         """Balance preferred leaders within each pod by reordering replicas. No data is copied.
@@ -617,7 +617,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         bytes_only: bool | None = None,
         throttle: int | str | None = None,
@@ -669,7 +669,7 @@ class Methods(Loaded):
         max_bytes: int | str | None = None,
         isolated: Literal["first", "last"] | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Batches:
         """Validate any plan and split it into sequential batches, each with a rollback plan.
@@ -715,7 +715,7 @@ class Methods(Loaded):
         half: Half | None = None,
         kafka_version: str | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Election:
         """List partitions not led by their preferred leader, now or after a plan, as input for kafka-leader-election.
@@ -754,7 +754,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         creates: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         for_apply: bool | None = None,
     ) -> Validation:
@@ -790,7 +790,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         skip_remedies: bool | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Audit:
         """Audit a cluster's isolation, health, racks, balance and disks.
@@ -815,13 +815,13 @@ class Methods(Loaded):
     def preflight(
         self,
         *,
-        topics: TopicsLike | None = None,
+        topics: TopicsLike | Mapping[str, Any] | None = None,
         replication_factors: Sequence[int] | None = None,
         internal_topics: bool | None = None,
         what_if: Mapping[str, Sequence[int]] | None = None,
         max_disk_percent: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Preflight:
         """Check pods and rules for fit, failures, spillover, exposure and disk space before enabling them.
@@ -882,8 +882,8 @@ class Methods(Loaded):
         self,
         *,
         max_exposure_percent: int | None = None,
-        include: IdsLike | None = None,
-        exclude: IdsLike | None = None,
+        include: IdsLike | int | None = None,
+        exclude: IdsLike | int | None = None,
         pod: str | None = None,
         interval: int | None = None,
         pod_size: int | None = None,
@@ -894,7 +894,7 @@ class Methods(Loaded):
         min_insync_replicas: int | None = None,
         kafka_version: str | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
     ) -> Recommendation:
         """Recommend the brokers of the canary pod and the interval, with alternatives.
 
@@ -938,7 +938,7 @@ class Methods(Loaded):
         allow_downtime: bool | None = None,
         max_exposure_percent: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Rollout:
         """Order brokers for a deployment: canary pod first, each pod in groups that can restart together.
@@ -969,7 +969,7 @@ class Methods(Loaded):
 
     def blast_radius(
         self,
-        broker_ids: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
@@ -978,7 +978,7 @@ class Methods(Loaded):
         list_partitions: bool | None = None,
         group_ids: Sequence[str] | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> BlastRadius:
         """Count the partitions exposed to a given pod, rack or set of brokers, and to every pod and rack.
@@ -1014,12 +1014,12 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
         balance: bool | None = None,
-        broker_ids: IdsLike | None = None,
-        exclude_brokers: IdsLike | None = None,
+        broker_ids: IdsLike | int | None = None,
+        exclude_brokers: IdsLike | int | None = None,
         default_partitions: int | None = None,
         default_replication_factor: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         resonance: Mapping[str, int] | None = None,
         cluster_partitions: int | None = None,
@@ -1067,7 +1067,7 @@ class Methods(Loaded):
         kafka_version: str | None = None,
         logs: Sequence[PartitionLog | Mapping[str, Any]] | None = None,
         other_changes: Mapping[str, Any] | None = None,
-        exposed_brokers: IdsLike | None = None,
+        exposed_brokers: IdsLike | int | None = None,
         throttle: int | str | None = None,
         directory_throttle: int | str | None = None,
         last_tiered_enabled: bool | None = None,
@@ -1075,7 +1075,7 @@ class Methods(Loaded):
         cancel: bool | None = None,
         max_disk_percent: int | None = None,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Impact:
         """Estimate a plan's cost: bytes to copy, duration, leader changes, group epoch bumps, exposure and stray logs.
@@ -1145,7 +1145,7 @@ class Methods(Loaded):
         self,
         *,
         canary: CanaryLike | None = None,
-        rules: RulesLike | None = None,
+        rules: RulesLike | Mapping[str, Any] | None = None,
         log: Mapping[str, Any] | None = None,
         withdraw: bool | None = None,
         revision: str | None = None,

@@ -21,8 +21,17 @@ export type Promised<F> = F extends (...values: infer A) => infer R
   ? (...values: [...Arguments<A>, call?: CallOptions]) => Promise<R extends sync.Cluster ? Cluster : R>
   : never;
 
+/** The same for a function with up to three overloads, of which `Promised` would keep only the last. */
+type PromisedOverloads<F> = F extends {
+  (...values: infer A): infer R;
+  (...values: infer B): infer S;
+  (...values: infer C): infer T;
+}
+  ? Promised<(...values: A) => R> & Promised<(...values: B) => S> & Promised<(...values: C) => T>
+  : never;
+
 type Summary = "summary" | "brokers" | "rules" | "notes";
-type Methods = { [Name in keyof Omit<sync.Cluster, Summary | "topics">]: Promised<sync.Cluster[Name]> };
+type Methods = { [Name in keyof Omit<sync.Cluster, Summary | "topics">]: PromisedOverloads<sync.Cluster[Name]> };
 
 /** A cluster that stays in the worker. It needs no freeing. */
 export interface Cluster extends Pick<sync.Cluster, Summary>, Methods {
@@ -30,7 +39,7 @@ export interface Cluster extends Pick<sync.Cluster, Summary>, Methods {
   readonly topics: Promise<sync.Cluster["topics"]>;
 }
 
-type Placed = sync.PlacementLike | sync.PlanLike;
+type Placed = Exclude<sync.PlanInput, string>;
 
 interface ClientCalls {
   kafkajs: {
@@ -47,7 +56,8 @@ interface ClientCalls {
 
 /** The functions with overloads, of which `Promised` would keep only the last. */
 interface Overloaded {
-  toReassignmentJson: Promised<(placement: Exclude<sync.PlanInput, string>) => string>;
+  load: PromisedOverloads<typeof sync.load>;
+  toReassignmentJson: Promised<(placement: Placed) => string>;
   toClientCall: (<Client extends keyof ClientCalls, Name extends keyof ClientCalls[Client]>(
     placement: Placed,
     client: Client,
