@@ -64,6 +64,7 @@ BASES = {
 OTHER_NAMES = {
     "_clients": ["TopicPartition"],
     "_cluster": ["Cluster"],
+    "_columns": ["to_columns"],
     "_native": ["Placement", "Replicas", "TopicPlacement"],
     "_partitioner": ["Partitioner", "partitioner"],
     "_place": ["place_json", "place_request"],

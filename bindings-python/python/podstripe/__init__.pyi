@@ -38,6 +38,7 @@ from ._calls import (
 )
 from ._clients import TopicPartition as TopicPartition
 from ._cluster import Cluster as Cluster
+from ._columns import to_columns as to_columns
 from ._documents import convert as convert, merge as merge, parse as parse
 from ._errors import (
     BadDirNameError as BadDirNameError,

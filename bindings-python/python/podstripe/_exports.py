@@ -277,6 +277,7 @@ HOMES = {
     "rollback": "_calls",
     "rollout": "_calls",
     "save_plan": "_calls",
+    "to_columns": "_columns",
     "topic_hash": "_replication",
     "topic_hashes": "_calls",
     "validate": "_calls",

@@ -13,7 +13,7 @@ def records(rows: Iterable[Any]) -> list[dict[str, Any]]:
     """Convert result rows to plain dictionaries for polars, pandas or `csv.DictWriter`.
 
     Nested records are flattened: a `Share` in `led` becomes `led_part`, `led_whole` and `led_percent`. `UNKNOWN`
-    becomes `None`. For a placement, use `to_columns`.
+    becomes `None`. No rows give a data frame without columns; `to_columns` keeps them.
 
     >>> import podstripe
     >>> records([podstripe.Broker(1, "a")])
