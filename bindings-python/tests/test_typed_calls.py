@@ -9,7 +9,7 @@ import io
 from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, get_args
+from typing import TYPE_CHECKING, Any, assert_type, get_args
 
 import numpy
 import pytest
@@ -205,3 +205,22 @@ if TYPE_CHECKING:
         kafka.probe(admin, probe_client=admin)
         kafka.deploy(lambda: admin, None, "journal", probe_client=admin)
         kafka.enforce(admin, "journal")
+
+
+def test_a_client_call_has_the_type_of_its_client() -> None:
+    cluster = podstripe.load(BROKERS, current=ROWS)
+    grown = cluster.add_partitions("orders", 1, seed=1)
+    lists = [
+        assert_type(PLACED.to_client_call("confluent-kafka", "create_topics"), list[dict[str, Any]]),
+        assert_type(PLACED.to_client_call("aiokafka", "create_topics"), list[dict[str, Any]]),
+        assert_type(grown.to_client_call("confluent-kafka", "create_partitions"), list[dict[str, Any]]),
+    ]
+    assert [type(each[0]) for each in lists] == [dict] * 3
+    by_topic = [
+        assert_type(PLACED.to_client_call("kafka-python", "create_topics"), dict[str, dict[str, Any]]),
+        assert_type(grown.to_client_call("kafka-python", "create_partitions"), dict[str, dict[str, Any]]),
+        assert_type(grown.to_client_call("aiokafka", "create_partitions"), dict[str, dict[str, Any]]),
+    ]
+    assert [type(each["orders"]) for each in by_topic] == [dict] * 3
+    moves = cluster.drain(1).to_client_call("kafka-python", "alter_partition_reassignments")
+    assert sorted(assert_type(moves, dict[Any, list[int]])["orders", 0]) == [2, 3]

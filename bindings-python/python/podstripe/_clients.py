@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple, overload
 
 
 class TopicPartition(NamedTuple):
@@ -11,6 +11,51 @@ class TopicPartition(NamedTuple):
 
     topic: str
     partition: int
+
+
+class _ClientCalls:
+    """A placement or plan that a Kafka client can create or apply."""
+
+    __slots__ = ()
+
+    # A TypedDict could not be passed as a `dict[str, Any]`, and each client has its own class of partition keys.
+    @overload
+    def to_client_call(
+        self, client: Literal["confluent-kafka", "aiokafka"], call: Literal["create_topics"]
+    ) -> list[dict[str, Any]]: ...
+    @overload
+    def to_client_call(
+        self, client: Literal["confluent-kafka"], call: Literal["create_partitions"]
+    ) -> list[dict[str, Any]]: ...
+    @overload
+    def to_client_call(
+        self, client: Literal["kafka-python"], call: Literal["create_topics"]
+    ) -> dict[str, dict[str, Any]]: ...
+    @overload
+    def to_client_call(
+        self, client: Literal["kafka-python", "aiokafka"], call: Literal["create_partitions"]
+    ) -> dict[str, dict[str, Any]]: ...
+    @overload
+    def to_client_call(
+        self, client: Literal["kafka-python"], call: Literal["alter_partition_reassignments"]
+    ) -> dict[Any, list[int]]: ...
+    @overload
+    def to_client_call(self, client: str, call: str) -> Any: ...
+    def to_client_call(self, client: str, call: str) -> Any:
+        """Return the arguments of a Kafka client's call.
+
+        `client` is `"kafka-python"`, `"confluent-kafka"` or `"aiokafka"`, and `call` is `"create_topics"` or
+        `"create_partitions"`. kafka-python also supports `"alter_partition_reassignments"`.
+
+        >>> import podstripe
+        >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
+        >>> plan.to_client_call("kafka-python", "alter_partition_reassignments")
+        {TopicPartition(topic='t', partition=0): [1, 2]}
+        """
+        return shaped(self._client_call_json(client, call))
+
+    def _client_call_json(self, client: str, call: str) -> str:
+        raise NotImplementedError
 
 
 def shaped(text: str) -> Any:

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from math import nan
-from typing import Any
 
 from . import _native
-from ._clients import shaped
+from ._clients import _ClientCalls
 from ._deprecated import snake_case
 
 
@@ -29,7 +28,7 @@ class _SnakeCaseCall:
         object.__setattr__(self, "call", snake_case(self.call))
 
 
-class _PlanExports:
+class _PlanExports(_ClientCalls):
     __slots__ = ()
 
     def to_json(self) -> str:
@@ -47,18 +46,12 @@ class _PlanExports:
         text: str = _native.call("toReassignmentJson", self)
         return text
 
-    def to_client_call(self, client: str, call: str) -> Any:
-        """Return the client call arguments for this plan. See `Placement.to_client_call`.
-
-        >>> import podstripe
-        >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
-        >>> plan.to_client_call("kafka-python", "alter_partition_reassignments")
-        {TopicPartition(topic='t', partition=0): [1, 2]}
-        """
-        return shaped(_native.call("toClientCall", self, client, call))
+    def _client_call_json(self, client: str, call: str) -> str:
+        text: str = _native.call("toClientCall", self, client, call)
+        return text
 
 
-class WithPlan:
+class WithPlan(_ClientCalls):
     """A result with an exportable plan."""
 
     plan: _PlanExports
@@ -68,9 +61,9 @@ class WithPlan:
         text: str = _native.call("toReassignmentJson", self._exported())
         return text
 
-    def to_client_call(self, client: str, call: str) -> Any:
-        """Return the client call arguments for the plan. See `Placement.to_client_call`."""
-        return shaped(_native.call("toClientCall", self._exported(), client, call))
+    def _client_call_json(self, client: str, call: str) -> str:
+        text: str = _native.call("toClientCall", self._exported(), client, call)
+        return text
 
     def _exported(self) -> object:
         """Returns the plan, with what tells a withheld plan from an empty one."""
@@ -78,13 +71,12 @@ class WithPlan:
         return {"plan": self.plan, "unreachable": unreachable} if unreachable else self.plan
 
 
-class _WithProposed:
+class _WithProposed(_ClientCalls):
     proposed: _PlanExports
 
     def to_reassignment_json(self) -> str:
         """Return the proposed plan as a `kafka-reassign-partitions` file."""
         return self.proposed.to_reassignment_json()
 
-    def to_client_call(self, client: str, call: str) -> Any:
-        """Return the client call arguments for the proposed plan. See `Placement.to_client_call`."""
-        return self.proposed.to_client_call(client, call)
+    def _client_call_json(self, client: str, call: str) -> str:
+        return self.proposed._client_call_json(client, call)

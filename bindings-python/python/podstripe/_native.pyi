@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, final, overload
 
+from ._clients import _ClientCalls
 from ._errors import PlacementError
 from ._results.common import (
     BrokerLoad,
@@ -87,8 +88,9 @@ class Partitioner:
         random: int | None = None,
     ) -> int: ...
 
+# The base class only lends its overloads of `to_client_call`.
 @final
-class Placement:
+class Placement(_ClientCalls):
     @property
     def seed(self) -> int | None: ...
     @property
@@ -123,7 +125,6 @@ class Placement:
     def to_columns(self) -> dict[str, list[Any]]: ...
     def to_reassignment_json(self) -> str: ...
     def to_replica_assignment(self, topic: str | None = None) -> str: ...
-    def to_client_call(self, client: str, call: str) -> Any: ...
     def _repr_html_(self) -> str: ...
 
 @final
