@@ -2,9 +2,10 @@
 // It gets the version of Cargo.toml, in its dependencies too where they say `workspace:*`. With PLATFORM, such as linux-x64-gnu, it is
 // that of the package that has the addon for that platform. With --local, it is for installing from a tarball and has no optional
 // dependencies: npm would look for each on a registry, and `npm ci` rejects a lock file that lacks one.
+// It also writes the files that the `require` conditions name.
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const LIBRARIES = { gnu: "glibc", musl: "musl" };
@@ -42,6 +43,27 @@ export function ofPlatform({ name, license, engines }, version, platform) {
   };
 }
 
+/**
+ * Writes the CommonJS files of `exports`. Each forwards to the ES module beside it, so a program has one copy of the package.
+ * Every supported Node can require an ES module, but TypeScript rejects that under `module: node16`.
+ */
+function writeForwarders(exports, folder) {
+  for (const [condition, target] of Object.entries(exports)) {
+    if (typeof target !== "string") writeForwarders(target, folder);
+    else if (condition === "require") {
+      mkdirSync(dirname(join(folder, target)), { recursive: true });
+      writeFileSync(join(folder, target), forwarder(target));
+    }
+  }
+}
+
+function forwarder(path) {
+  const required = `require("./${basename(path).replace(/\.(cjs|d\.cts)$/, ".js")}")`;
+  return path.endsWith(".cjs")
+    ? `module.exports = ${required};\n`
+    : `// @ts-ignore: Node 20.19 and later can require an ES module.\nimport api = ${required};\nexport = api;\n`;
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [source, folder, variant] = process.argv.slice(2);
   const local = variant === "--local";
@@ -53,5 +75,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   // npm accepts a trusted publisher's package only if it names the repository whose workflow built it.
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = process.env;
   if (server && repository) manifest.repository = { type: "git", url: `git+${server}/${repository}.git` };
+  writeForwarders(manifest.exports ?? {}, folder);
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 }

@@ -24,10 +24,12 @@ const COMMON = [
   "package.json",
   "partitioner.js",
   "seed.js",
+  "short-forms.js",
   "summary.js",
 ];
 const ENTRIES = ["index.js", "inline.js", "node.js", "packed.js", "public.js", "slim.js", "workerd.js"];
 const PLACE = [...ENTRIES, "index.d.ts", "placer.js", "podstripe_place.js", "podstripe_place_bg.wasm"];
+const CREATE = [...ENTRIES, "index.d.ts", "creator.js", "podstripe_create.js", "podstripe_create_bg.wasm"];
 const BLAST_RADIUS = ["index.d.ts", "index.js", "podstripe_blast_radius.js", "podstripe_blast_radius_bg.wasm"];
 const WORKER = [
   ...["birpc.js", "browser-host.js", "channel.d.ts", "channel.js", "client.js", "cluster.js", "index.d.ts", "index.js"],
@@ -47,12 +49,22 @@ const KAFKA = [
   ...["platformatic.js", "platformatic-wire.js", "reader.js", "request.js", "rule.js", "rule-log.js"],
   ...["platformatic-internals.js", "reads.js"],
 ];
+/** The files that `require` selects. */
+const FORWARDERS = [
+  ...["", "place/", "create/"].flatMap((entry) => [`${entry}node.cjs`, `${entry}slim.cjs`]),
+  ...["kafka/index.cjs", "worker/channel.cjs", "worker/node.cjs"],
+];
+const COMMONJS_TYPES = [
+  ...["", "place/", "create/", "kafka/", "worker/", "blast-radius/"].map((entry) => `${entry}index.d.cts`),
+  "worker/channel.d.cts",
+];
 /** The resolver, and the CommonJS copy of every script that the entry points for Node import. */
 const JEST = [
-  ...["package.json", "resolver.cjs", "resolver.d.cts"],
+  ...["package.json", "resolver.cjs", "resolver.d.cts", ...FORWARDERS],
   ...[
     ...[...COMMON, ...ENTRIES, "instance.js", "podstripe.js", "whole.js"],
     ...PLACE.map((name) => `place/${name}`),
+    ...CREATE.map((name) => `create/${name}`),
     ...WORKER.map((name) => `worker/${name}`),
   ].filter((name) => name.endsWith(".js") && !/(index|inline|workerd|browser-host|thread|server)\.js$/.test(name)),
   ...KAFKA.filter((name) => name.endsWith(".js")).map((name) => `kafka/${name}`),
@@ -62,12 +74,15 @@ const OWN = {
     ...ENTRIES.filter((name) => name !== "index.js"),
     ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "requests.d.ts", "results.d.ts", "whole.js"],
     ...PLACE.map((name) => `place/${name}`),
+    ...CREATE.map((name) => `create/${name}`),
+    ...FORWARDERS,
+    ...COMMONJS_TYPES,
     ...KAFKA.map((name) => `kafka/${name}`),
     ...WORKER.map((name) => `worker/${name}`),
     ...JEST.map((name) => `jest/${name}`),
     ...BLAST_RADIUS.map((name) => `blast-radius/${name}`),
   ],
-  "podstripe-node": ["engine.js", "platform.js"],
+  "podstripe-node": ["engine.js", "index.cjs", "index.d.cts", "platform.js"],
 };
 
 const contents = async (name) => (await run("tar", ["-tzf", tarball(name)])).trim().split("\n").sort();
@@ -88,17 +103,8 @@ for (const name of PACKAGES) {
   test(`${name}: publint`, () => publint(name));
 
   test(`${name}: attw`, async () => {
-    // Without types: ./wasm and ./place/wasm, which are no code. Not asked: resolution without `exports`, as before Node 12.
-    // Ignored: that require() gets an ES module, which every Node of `engines` can (node.test.mjs does it).
-    const exceptions = [
-      "--exclude-entrypoints",
-      "wasm",
-      "place/wasm",
-      "--profile",
-      "node16",
-      "--ignore-rules",
-      "cjs-resolves-to-esm",
-    ];
+    // The .wasm files have no types. The profile leaves out resolution without `exports`, as before Node 12.
+    const exceptions = ["--exclude-entrypoints", "wasm", "place/wasm", "create/wasm", "--profile", "node16"];
     await run(process.execPath, [tool("@arethetypeswrong/cli/dist/index.js"), tarball(name), ...exceptions]);
   });
 }
