@@ -5,6 +5,7 @@ import inspect
 import json
 import pickle
 import pydoc
+import re
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -347,7 +348,10 @@ def test_an_unknown_object_is_not_an_empty_cluster(empty):
 
 def test_the_help_leads_to_the_cluster_and_completion_mocks_and_a_star_import_have_every_name():
     text = pydoc.render_doc(podstripe, renderer=pydoc.plaintext)
-    assert "help(podstripe.Cluster)" in "".join(text.splitlines()[:20])
+    screen = "".join(text.splitlines()[:20])
+    assert "Start with `load`" in screen and "help(podstripe.Cluster)" in screen
+    methods = re.findall(r"cluster\.(\w+)\(", screen)
+    assert len(methods) > 10 and all(hasattr(podstripe.Cluster, name) for name in methods)
     assert "class Cluster(" in text
     mock = Mock(spec=podstripe)
     assert [name for name in podstripe.__all__ if name not in dir(podstripe) or not hasattr(mock, name)] == []

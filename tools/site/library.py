@@ -13,7 +13,7 @@ ROOT = Path(__file__).parents[2]
 PARTS = {
     "cluster": (
         "Start here",
-        "The names that most programs need. Load a cluster once, and call its methods.",
+        "Call [`load`][podstripe.load] once, and then the methods of the [`Cluster`][podstripe.Cluster].",
         "_cluster",
     ),
     "place": (
@@ -21,7 +21,7 @@ PARTS = {
         "Further input classes, and the parts of a placement.",
         "_place _types _native",
     ),
-    "read": ("Read files", "Parse the output of Kafka's tools and clients.", "_read _documents _clients _records"),
+    "read": ("Read files", "Parse the output of Kafka's tools and clients.", "_read _documents _clients"),
     "functions": ("Functions that take a cluster in pieces", "Most are also methods of `Cluster`.", "_calls"),
     "cost": ("Hashes and copies", "Compute Kafka's hashes, a follower's start and copy times.", "_replication"),
     "clients": ("Canary clients", "Route canary traffic to canary partitions.", "_partitioner _assign"),
@@ -30,13 +30,29 @@ PARTS = {
 }
 # The names of the first part, whichever module they come from.
 MAIN_NAMES = (
-    *("load", "Cluster", "place", "records"),
+    *("load", "Cluster", "place", "records", "to_columns"),
     *("Broker", "Topic", "Canary", "Exemptions", "Rule"),
     *("Placement", "Recommendation", "RecommendedChoice", "Audit", "BlastRadius", "Reassigned", "Validation"),
     *("Finding", "Note", "Share", "PlacementError"),
 )
+# The methods that most programs need, by task.
+TASKS = {
+    "choose the pod": ("recommend", "adopt"),
+    "place topics": ("place", "add_partitions"),
+    "check a cluster": ("audit", "blast_radius"),
+    "plan moves": ("isolate", "drain", "rebalance"),
+    "review a plan": ("validate", "after"),
+}
 # The public modules beside the package itself.
 MODULES = {"fleet": "Fleets of clusters", "kafka": "Live clusters", "typing": "Input types"}
+
+
+def _task_table() -> str:
+    rows = [
+        f"| {task} | {', '.join(f'[`{name}`][podstripe.Cluster.{name}]' for name in names)} |\n"
+        for task, names in TASKS.items()
+    ]
+    return f"| To | Use |\n|---|---|\n{''.join(rows)}\n"
 
 
 def python_library() -> dict[str, str]:
@@ -58,7 +74,8 @@ def python_library() -> dict[str, str]:
         options = "    options:\n      merge_init_into_class: false\n" if part == "errors" else ""
         plain = "    options:\n      merge_init_into_class: false\n"
         own = {"Cluster": f"{plain}      inherited_members: true\n", "PlacementError": plain}
-        pages[f"python/{part}.md"] = f"# {title}\n\n{head}\n\n" + "".join(
+        tasks = _task_table() if part == "cluster" else ""
+        pages[f"python/{part}.md"] = f"# {title}\n\n{head}\n\n{tasks}" + "".join(
             f"::: podstripe.{name}\n{own.get(name, options)}\n" for name in names
         )
     if left:

@@ -1,15 +1,34 @@
 """Kafka replica placement with broker pods and canary partitions (KIP-1095).
 
+Start with `load`. It parses a snapshot or the output of Kafka's tools, and
+returns a `Cluster`, whose methods are all that most programs need:
+
     cluster = podstripe.load(Path("cluster.json"))
-    cluster = cluster.adopt(cluster.recommend().choices[0])
-    placed = cluster.place([podstripe.Topic("orders", 20, 3)])
-    print(cluster.after(placed).audit().verdict)
 
-`load` returns a `Cluster`, whose methods place topics, report and plan. `podstripe.kafka` reads and changes live
-clusters, and `podstripe.fleet` compares many.
+    choose the pod  cluster.recommend(), cluster.adopt(choice)
+    place topics    cluster.place(topics), cluster.add_partitions(name, 4)
+    check it        cluster.audit(), cluster.blast_radius()
+    plan moves      cluster.isolate(), cluster.drain(3), cluster.rebalance()
+    review a plan   cluster.validate(plan), cluster.after(plan)
+    export a plan   plan.to_reassignment_json()
 
-`help(podstripe.Cluster)` is the place to start. This module also has every result class, and functions that take a
-cluster in pieces.
+Next, read `help(podstripe.load)` and `help(podstripe.Cluster)`.
+
+The other names, by purpose:
+
+    inputs             Broker, Topic, Canary, Rule, Exemptions, Group
+    data frames        to_columns, records
+    files              parse, convert, merge, read_brokers, read_metadata
+    canary clients     partitioner, partition_for, key_growth, assign_partitions
+    hashes and copies  topic_hash, group_hash, follower_start, copy_time
+    your own driver    apply_step, deploy_step, probe_step, probe_verdict, lease_step
+    errors             PlacementError, with a subclass for each code
+    live clusters      podstripe.kafka
+    many clusters      podstripe.fleet
+    argument types     podstripe.typing
+
+The remaining functions mostly repeat the methods, and take a cluster in pieces.
+The remaining classes are results and their rows. All are listed below.
 """
 
 from collections.abc import Sequence

@@ -18,6 +18,10 @@ if TYPE_CHECKING:
 class Cluster(Methods):
     """Everything that is known about a cluster, as `load` returns it. It places topics, reports and plans.
 
+    Most programs need only `recommend` and `adopt` to choose the pod, `place` and `add_partitions` for topics, the
+    reports `audit` and `blast_radius`, the planners `isolate`, `drain` and `rebalance`, and `validate` and `after` to
+    review a plan. One id, name, topic or rule can stand for a list.
+
     A cluster never changes, so threads may share it. It keeps its rules when it is pickled, saved with `to_json`, or
     passed to a function in place of brokers, topics or a rule.
     """
