@@ -2,7 +2,7 @@
 import { LitElement, html, nothing, type CSSResult } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
 import "podstripe-elements/diagram";
-import type { Matrix } from "podstripe-elements/diagram";
+import { styled, type Matrix } from "podstripe-elements/diagram";
 import { listen } from "./arrivals.js";
 import type { Draft } from "./controls/draft.js";
 import { DeferredMode } from "./deferred-mode.js";
@@ -11,7 +11,7 @@ import { Engine } from "./engine.js";
 import { stateIn } from "./sharing/exported.js";
 import "./sharing/history.js";
 import type { Returned } from "./sharing/history.js";
-import { reachBar, type Host, type Mode } from "./mode.js";
+import { faultHeadline, reachBar, type Host, type Mode } from "./mode.js";
 import { layout } from "./page-layout.js";
 import { deleteExpired } from "./sharing/session.js";
 import "./sharing/share-panel.js";
@@ -25,6 +25,10 @@ export class Calculator extends LitElement implements Host {
   /** The fields on screen that have been edited. */
   private readonly drafts = new Set<Draft>();
   @query("podstripe-matrix") private readonly diagram!: Matrix | null;
+  @query(".sentence") private readonly sentence!: HTMLElement | null;
+  /** The height that the headline had before an error replaced it. It keeps that height, so that no field moves. */
+  private heldHeight: string | undefined;
+  designed: Setting | undefined;
 
   readonly engine = new Engine(() => this.requestUpdate());
   private readonly modes = { design: new DesignMode(this), cluster: new DeferredMode(this) };
@@ -69,6 +73,7 @@ export class Calculator extends LitElement implements Host {
 
   become(part: Partial<State>, fault?: string): void {
     [this.asked, this.refused] = [{ ...this.asked, ...part }, fault];
+    this.designed = undefined;
     for (const field of this.drafts) field.discard();
   }
 
@@ -108,7 +113,7 @@ export class Calculator extends LitElement implements Host {
     this.dataset["mode"] = this.asked.mode;
     for (const field of this.drafts) if (!field.isConnected && this.drafts.delete(field)) this.requestUpdate();
     // Nothing else is downloaded before the first answer.
-    if (this.hasAnswered || this.mode.headline.text === "") return;
+    if (this.hasAnswered || !this.sentence?.textContent?.trim()) return;
     this.hasAnswered = true;
     deleteExpired().catch(() => {});
     void Promise.allSettled([this.engine.preload(), this.modes.cluster.load()]).then(() => {
@@ -118,10 +123,12 @@ export class Calculator extends LitElement implements Host {
   }
 
   override render() {
-    const { text, isFault, share, planned, name, action } = this.mode.headline;
+    const { text, share, planned, name, action, ...headline } = this.mode.headline;
     const { progress, invalid } = this;
     const { card, matrix, redact } = this.mode.sharing;
-    const sentence = invalid.length > 0 ? `Correct the field "${invalid.join('" and "')}".` : text;
+    const fault = invalid.length > 0 ? faultHeadline({ label: invalid[0] }) : headline.fault;
+    if (fault === undefined) this.heldHeight = undefined;
+    else this.heldHeight ??= `${this.sentence?.getBoundingClientRect().height ?? 0}px`;
     return html`
       <nav aria-label="Mode, history and sharing">
         <div class="modes">
@@ -135,13 +142,14 @@ export class Calculator extends LitElement implements Host {
         <share-panel .asked=${this.asked} .card=${card} .matrix=${matrix} .redact=${redact}></share-panel>
       </nav>
       <main>
+        ${this.mode.navigation}
         <div class="answer">
           ${this.refused === undefined ? nothing : html`<p class="fault" role="alert">${this.refused}</p>`}
-          <p class="sentence ${isFault || invalid.length > 0 ? "fault" : ""}" role="status">
-            ${sentence.split(/(?<=[.!?]) /).map((part) => html`<span>${part}</span> `)}
+          <p class="sentence" role="status" ${styled({ "--held": this.heldHeight ?? "0px" })}>
+            ${(fault ?? text).split(/(?<=[.!?]) /).map((part) => html`<span>${part}</span> `)}
           </p>
           <div class="row about">
-            ${progress.length > 0 ? progress : html`${reachBar(invalid.length > 0 ? undefined : share, planned)} <span class="name">${name}</span>`}
+            ${progress.length > 0 ? progress : html`${reachBar(fault ? undefined : share, planned)} <span class="name">${name}</span>`}
             ${action}
           </div>
         </div>

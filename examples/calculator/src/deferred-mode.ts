@@ -33,7 +33,11 @@ export class DeferredMode implements Mode {
   }
 
   get headline(): Headline {
-    return this.mode?.headline ?? { text: this.fault ?? "", isFault: this.fault !== undefined };
+    return this.mode?.headline ?? { text: this.fault ?? "" };
+  }
+
+  get navigation(): unknown {
+    return this.mode?.navigation;
   }
 
   get sharing(): Mode["sharing"] {

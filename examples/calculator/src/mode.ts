@@ -2,6 +2,7 @@
 import { html, type CSSResult, type TemplateResult } from "lit";
 import type { Share as FullShare } from "podstripe";
 import { styled, type Matrix } from "podstripe-elements/diagram";
+import type { Wrong } from "./controls/labels.js";
 import type { Engine, Kind } from "./engine.js";
 import type { SharePanel } from "./sharing/share-panel.js";
 import type { Cluster, Setting, State, Text } from "./state.js";
@@ -14,6 +15,8 @@ export interface Host {
   readonly engine: Engine;
   /** Whether a field has invalid text. The results are then for its previous value, and must not be exported. */
   readonly isIncomplete: boolean;
+  /** The design whose rule was carried over to My cluster. `become` resets it. */
+  designed: Setting | undefined;
   readonly matrix: () => Matrix | null;
   /** Replaces parts of the state, optionally with an error to show. */
   become(part: Partial<State>, fault?: string): void;
@@ -28,7 +31,8 @@ export interface Host {
 export interface Headline {
   /** Empty until there is something to say. */
   text: string;
-  isFault?: boolean;
+  /** A short sentence that replaces the text. The mode shows the details. */
+  fault?: string;
   share?: Share;
   /** What `share` becomes after the plan. */
   planned?: Share;
@@ -36,7 +40,12 @@ export interface Headline {
   action?: unknown;
 }
 
+export const faultHeadline = ({ label }: Pick<Wrong, "label">): string =>
+  label ? `Correct the field "${label}".` : "There is no result for this input.";
+
 export interface Mode {
+  /** Stands above the headline. */
+  readonly navigation?: unknown;
   readonly headline: Headline;
   readonly sharing: Partial<Pick<SharePanel, "card" | "matrix" | "redact">>;
   readonly queries: readonly { kind: Kind; label: string; progress: Step | undefined }[];

@@ -40,7 +40,7 @@ const frame = css`
     background: var(--paper);
   }
   .answer .sentence {
-    min-height: 1.3em;
+    min-height: max(1.3em, var(--held));
     margin: 0 0 0.3rem;
     font-size: 1.35rem;
     font-weight: 600;
@@ -113,10 +113,10 @@ const frame = css`
   .old {
     opacity: 0.4;
   }
-  @media screen and (min-width: 76rem) {
+  @media screen and (min-width: 50rem) {
     nav {
       position: absolute;
-      top: 0.4rem;
+      top: 0;
       right: 0;
     }
   }
@@ -125,7 +125,7 @@ const frame = css`
       font-size: 0.75rem;
     }
     .answer .sentence {
-      min-height: 3.9em;
+      min-height: max(3.9em, var(--held));
       font-size: 1rem;
     }
     .card {
@@ -144,7 +144,10 @@ const frame = css`
     .answer,
     .design > :not(.answers),
     .sequence > :not(.workspace),
-    .workspace > :not(.halves),
+    .tasks,
+    .workspace > :not(.folds),
+    .folds > :not(.printed),
+    .printed > summary,
     .halves > :not(.answers),
     .use {
       display: none !important;
@@ -154,6 +157,9 @@ const frame = css`
     .answers {
       display: flex !important;
       flex-direction: column;
+    }
+    .printed::details-content {
+      content-visibility: visible;
     }
     share-panel {
       flex: 1;

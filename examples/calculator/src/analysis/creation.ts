@@ -1,13 +1,13 @@
 // New topics or partitions on the pasted cluster, and their exports. Runs in a worker.
-import { PlacementError, toClientCall, toReplicaAssignment } from "podstripe";
+import { PlacementError, load, toClientCall, toReplicaAssignment } from "podstripe";
 import type { BrokerLoad, Exposure, Finding, PlacedTopic, Placement } from "podstripe";
 import { memo } from "podstripe-elements/data";
 import { taskOf, type Cluster, type Task } from "../state.js";
 import { topicsCommand } from "../tasks/commands.js";
 import { configsOf } from "../tasks/task.js";
-import { pick, type Checked } from "./checked.js";
+import { pick } from "./checked.js";
 import { diagramOf, type Drawn } from "./stands.js";
-import { current, ownOptions, type Subject } from "./subject.js";
+import { current, rackOptions, ruleOptions, type Subject } from "./subject.js";
 import { verdictOf, type Verdict } from "./verdict.js";
 
 export interface CreatedTopic extends Pick<PlacedTopic, "name" | "startPartition" | "replicationFactor"> {
@@ -23,16 +23,12 @@ export interface Created {
   topics: CreatedTopic[];
   /** What the new partitions add to each broker. */
   load: BrokerLoad[];
-  /** The findings of the placement, and the placer's other warnings. */
-  findings: Finding[];
-  /** Whether racks were ignored, because none is known. */
-  withoutRacks: boolean;
+  verdict: Verdict;
   /** Only in the last step, so that the preview is fast. */
   exports?: Exports;
 }
 
 export interface Exports {
-  verdict: Verdict;
   /** Absent if the tool cannot express the assignment. */
   command?: string;
   /** The output of `podstripe place --save`. */
@@ -52,23 +48,27 @@ export function created(cluster: Cluster): Created {
     seed: placement.seed,
     topics: topics.map((topic) => describe(subject, topic, cluster)),
     load: placement.load,
-    findings: checked(subject, placement).findings,
-    withoutRacks: subject.ignoresRacks,
+    verdict: judge(subject, placement),
     exports: cluster.step === "export" ? exportsOf(subject, placement) : undefined,
   };
 }
 
 const placed = memo((subject: Subject, text: string): Placement => {
   const task = JSON.parse(text) as Task;
-  const options = { ...ownOptions(subject), balance: task.balance, seed: task.seed || seedOf(task) };
-  if (task.kind === "grow") return subject.model.addPartitions(task.topic, task.partitions, options);
+  const options = { ...rackOptions(subject), balance: task.balance, seed: task.seed || seedOf(task) };
+  if (task.kind === "grow") return withRule(subject).addPartitions(task.topic, task.partitions, options);
   const topics = task.newTopics.map(({ name, configs, ...counts }) => ({
     ...counts,
     name: name.trim(),
     configs: Object.fromEntries(configsOf(configs).configs),
   }));
-  return subject.model.place(topics, options);
+  return subject.model.place(topics, { ...ruleOptions(subject), ...options });
 });
+
+/** `addPartitions` takes no brokers, so it needs a cluster that has the selected pods. */
+const withRule = memo((subject: Subject): Subject["model"] =>
+  subject.settings.canary ? load(subject.model, ruleOptions(subject)) : subject.model,
+);
 
 /** With a fixed seed, Kafka's placer would start every topic on the same brokers. A random one would not survive a link. */
 function seedOf({ kind, topic, newTopics }: Task): number {
@@ -102,13 +102,15 @@ const KEYS_MOVE = {
   message: "adding partitions changes the partition of existing keys, and cannot be undone",
 };
 
-function checked({ model, planning }: Subject, placement: Placement): Checked {
-  const check = placement.findings ? placement : model.validate(placement, { rackAware: planning.rackAware });
-  const { findings = [], notChecked = [] } = check;
+function judge(subject: Subject, placement: Placement): Verdict {
+  const { rackAware } = subject.planning;
+  const validation = subject.model.validate(placement, { ...ruleOptions(subject), rackAware });
+  const findings = placement.findings ?? [];
   const warnings = [...placement.warnings, ...(isGrowth(placement) ? [KEYS_MOVE] : [])]
     .filter(({ code }) => !findings.some((finding) => finding.code === code))
     .map(({ code, message }) => ({ code, message, severity: code === "NO_ISOLATED_PARTITION" ? "info" : "warning" }));
-  return pick({ findings: [...findings, ...(warnings as Finding[])], notChecked });
+  const placer = pick({ findings: [...findings, ...(warnings as Finding[])], notChecked: placement.notChecked ?? [] });
+  return verdictOf(subject, validation, { checks: [placer] });
 }
 
 const isGrowth = ({ topics }: Placement): boolean => topics.some((topic) => !topic.error && topic.startPartition > 0);
@@ -134,7 +136,6 @@ function exportsOf(subject: Subject, placement: Placement): Exports {
     }
   };
   return {
-    verdict: verdictOf(subject, [checked(subject, placement)]),
     command: commandOf(placement),
     plan: `${subject.model.savePlan(placement)}\n`,
     method,

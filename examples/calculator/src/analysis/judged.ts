@@ -1,5 +1,5 @@
 // What podstripe finds wrong with the pasted cluster and the pasted plan. Runs in a worker.
-import type { Audit, Finding, PartitionHealth } from "podstripe";
+import type { Audit, Finding } from "podstripe";
 import { memo, outagesOf } from "podstripe-elements/data";
 import { pick, type Checked } from "./checked.js";
 import { known } from "./inventory.js";
@@ -8,15 +8,7 @@ import { planned, validated, type Proposal } from "./proposal.js";
 import type { Cluster } from "../state.js";
 import { current, viewed, type Subject } from "./subject.js";
 
-/** Counts of partitions. Each counts once, in its worst state, as in the headline and the diagram. */
-export interface Health extends Record<PartitionHealth | "unknown", number> {
-  partitions: number;
-  moving: number;
-}
-
 export interface Judgment {
-  /** The health of the cluster as it is now, in any view. Absent if only a plan was pasted. */
-  health?: Health;
   /** The topics in the selected view, worst first. */
   rows: TopicRow[];
   topics?: Checked;
@@ -57,15 +49,6 @@ export const topicRows = memo((subject: Subject): TopicRow[] => {
   return rows.sort(worstFirst);
 });
 
-function healthOf({ model, settings, topics }: Subject): Health {
-  const radius = model.blastRadius({ ...settings, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
-  const states = radius.partitions.flatMap(({ now }) => now);
-  const moving = topics.flatMap(({ partitions }) => partitions).filter(({ adding, removing }) => adding ?? removing);
-  const counts = { inSync: 0, underReplicated: 0, underMinIsr: 0, offline: 0, unknown: 0 };
-  for (const state of states) counts[state ?? "unknown"] += 1;
-  return { ...counts, partitions: states.length, moving: moving.length };
-}
-
 export function judged(cluster: Cluster): Judgment {
   const { plan } = known(cluster.texts);
   const [now, shown] = [current(cluster), viewed(cluster)];
@@ -75,7 +58,7 @@ export function judged(cluster: Cluster): Judgment {
     rows: topicRows(shown),
     preflight: pick((hasTopics ? shown : now).model.preflight({ ...rule, internalTopics: false })),
   };
-  if (hasTopics) [judgment.topics, judgment.health] = [pick(audited(shown)), healthOf(now)];
+  if (hasTopics) judgment.topics = pick(audited(shown));
   if (plan) {
     judgment.plan = pick(validated(now, plan));
     if (hasTopics) judgment.cost = planned(now, plan);

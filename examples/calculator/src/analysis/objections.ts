@@ -14,17 +14,31 @@ const linesOf = ({ causes, findings }: Checked): (Cause | Finding)[] => [
 ];
 
 /** Returns the distinct messages of one severity. */
-export function messagesOf(severity: Finding["severity"], results: readonly Checked[]): string[] {
-  const lines = results.flatMap(linesOf).filter((line) => line.severity === severity);
+export function messagesOf(severity: Finding["severity"], result: Checked): string[] {
+  const lines = linesOf(result).filter((line) => line.severity === severity);
   return [...new Set(lines.map(({ message }) => withoutFlags(message)))];
 }
 
 /** Returns `result` without the lines that `shown` already has. */
-export function beyond(shown: Checked, result: Checked): Checked {
+function beyond(shown: Checked, result: Checked): Checked {
   const messages = new Set(linesOf(shown).map(({ message }) => message));
   const causes = result.causes.filter(({ message }) => !messages.has(message));
   const findings = result.findings.filter((finding) =>
     isCovered(finding, result.causes) ? isCovered(finding, causes) : !messages.has(finding.message),
   );
   return { ...result, causes, findings };
+}
+
+/** Returns the lines of all results. Of those with the same message, the first one is kept. */
+export function combined(results: readonly Checked[]): Checked {
+  return results.reduce((shown, result) => {
+    const more = beyond(shown, result);
+    const gaps = new Map([...shown.notChecked, ...more.notChecked].map((gap) => [gap.what, gap]));
+    return {
+      findings: [...shown.findings, ...more.findings],
+      found: shown.found + more.findings.length,
+      causes: [...shown.causes, ...more.causes],
+      notChecked: [...gaps.values()],
+    };
+  });
 }

@@ -2,7 +2,7 @@
 import type { Cluster, Finding, Reassigned } from "podstripe";
 import { memo } from "podstripe-elements/data";
 
-export const isPartialView = ({ code }: Finding): boolean => code === "PARTIAL_VIEW";
+const isPartialView = ({ code }: Finding): boolean => code === "PARTIAL_VIEW";
 
 /** Returns a plan for no topic, which has the load of today and the findings that every plan has. */
 export const emptyPlan = memo((model: Cluster): Reassigned | undefined =>

@@ -1,12 +1,13 @@
 // Other plans for the pasted topics: the pasted one, and a new assignment. Runs in a worker.
 import { PlacementError, diff, toReassignmentJson } from "podstripe";
-import type { Diff, Plan, Validation } from "podstripe";
+import type { Diff, Impact, Plan, Validation } from "podstripe";
 import { memo } from "podstripe-elements/data";
 import { pick } from "./checked.js";
 import { isolatedIn, type Isolated } from "./isolated.js";
-import { costsOf, fileOf, type Costs } from "./plan.js";
+import { fileOf } from "./plan.js";
 import { message, type Cluster } from "../state.js";
 import { current, type Subject } from "./subject.js";
+import { tradeoffOf, type Tradeoff } from "./tradeoff.js";
 import { verdictOf, type Verdict } from "./verdict.js";
 
 export interface Proposal {
@@ -15,7 +16,7 @@ export interface Proposal {
   fault?: string;
   summary?: Diff["summary"];
   changes?: Diff["partitions"];
-  costs?: Costs;
+  tradeoff?: Tradeoff;
   canary?: Subject["canary"];
   isolated?: Isolated;
   /** The reason why the cost is unknown. */
@@ -73,21 +74,20 @@ function reasonOf(fault: unknown): string {
 
 function weighed(subject: Subject, plan: Plan, back: Plan, files: Proposal["files"]): Omit<Proposal, "name"> {
   const { summary, partitions } = diff(back, plan);
-  return {
+  const validation = validated(subject, plan);
+  const proposal = {
     summary,
     changes: partitions.slice(0, MOST_CHANGES),
     canary: subject.canary,
     isolated: isolatedIn(subject),
-    files: validated(subject, plan).counts.error === 0 ? files : undefined,
-    verdict: verdictOf(subject, [pick(validated(subject, plan))], files?.plan),
-    ...costOf(subject, plan),
+    files: validation.counts.error === 0 ? files : undefined,
   };
-}
-
-function costOf(subject: Subject, plan: Plan): Pick<Proposal, "costs" | "costFault"> {
+  let impact: Impact;
   try {
-    return { costs: costsOf(subject, plan) };
+    impact = subject.model.impact(plan, subject.planning);
   } catch (fault) {
-    return { costFault: message(fault) };
+    return { ...proposal, verdict: verdictOf(subject, validation, { moves: files?.plan }), costFault: message(fault) };
   }
+  const verdict = verdictOf(subject, validation, { checks: [pick(impact)], moves: files?.plan });
+  return { ...proposal, verdict, tradeoff: tradeoffOf(validation, impact) };
 }

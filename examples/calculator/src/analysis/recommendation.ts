@@ -28,6 +28,23 @@ export const recommended = (cluster: Cluster): Recommendation => search(cluster,
 export const recommendedAt = ({ cluster, interval }: { cluster: Cluster; interval: number }): Recommendation =>
   search(cluster, { interval });
 
+/** Returns the best pod for a designed rule: one of the designed size, or else of any size. */
+export function designedPod({ cluster, podSize }: { cluster: Cluster; podSize: number }): RecommendedChoice | null {
+  const { topics } = current(cluster);
+  const rule = { interval: cluster.interval, maxExposurePercent: 100 };
+  // Without topics, the brokers and their racks decide. That also works if no topic is long enough for a canary.
+  const attempts = topics.length > 0 ? [{ podSize }, {}] : [];
+  for (const options of [...attempts, { podSize, current: [] }, { current: [] }]) {
+    try {
+      const [best] = search({ ...cluster, canary: null }, { ...rule, ...options }).choices;
+      if (best) return best;
+    } catch (fault) {
+      if (!(fault instanceof PlacementError)) throw fault;
+    }
+  }
+  return null;
+}
+
 export const outcome = (cluster: Cluster): Outcome => outcomeOf(current(cluster));
 
 export const outcomeOf = memo(({ model, settings, canary }: Subject): Outcome => {

@@ -21,14 +21,14 @@ const drawnBrokers = memo(({ brokers, unlistedBrokers }: Inventory, canary: numb
   return all.sort((left, right) => left.id - right.id);
 });
 
-/** `step` is the step on screen. The first one shows the cluster as it was loaded. */
+/** `step` is the step on screen. The first one shows no plan. */
 export function clusterMap(host: Host, asks: Queries, inventory: Inventory, step: Cluster["step"]): TemplateResult {
   const { cluster } = host.asked;
   const task = taskOf(cluster);
   const kind = step === "load" ? undefined : task.kind;
   const purpose = step === "pod" && (kind === "drain" || kind === "isolate") ? kind : undefined;
-  const pod = kind === "isolate" ? cluster.pod : (inventory.rules[0]?.pod ?? cluster.pod);
-  const brokers = drawnBrokers(inventory, kind === "isolate" ? cluster.canary : null, pod);
+  const { pod } = cluster;
+  const brokers = drawnBrokers(inventory, cluster.canary, pod);
   const query = createsPartitions(task) ? asks.created : asks.effect;
   const hasPlan = kind !== undefined && !query.fault && !host.isIncomplete;
   const effect = hasPlan && asks.effect.answer?.summary ? asks.effect.answer : asks.usage.answer;

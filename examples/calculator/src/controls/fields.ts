@@ -1,15 +1,19 @@
 // Form fields, as all panels use them, and how panels say what was changed.
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
+import { fieldError } from "./field-error.js";
+import { faultOf, type Wrong } from "./labels.js";
 import "./number-field.js";
 import type { Cluster, Setting, State } from "../state.js";
 
 interface Options {
   min?: number;
-  /** What is wrong with it. */
-  fault?: string | undefined;
+  /** The form's error, which the field shows if it has the field's label. */
+  wrong?: Wrong | undefined;
   /** Hears of a number once it is committed, not of each keystroke. */
   isBuilder?: boolean;
+  /** The id of a datalist. */
+  suggestions?: string;
 }
 
 /** A whole number: `changed` hears of each one that is typed; what it may be is for podstripe to judge. */
@@ -17,13 +21,13 @@ export const numberField = (
   label: string,
   value: number | null,
   changed: (value: number) => void,
-  { min = 0, fault = "", isBuilder = false }: Options = {},
+  { min = 0, wrong, isBuilder = false }: Options = {},
 ) =>
   html`<number-field
     label=${label}
     .value=${value}
     min=${min}
-    fault=${fault}
+    fault=${faultOf(label, wrong)}
     @typed=${({ detail }: CustomEvent<number>) => isBuilder || changed(detail)}
     @set=${({ detail }: CustomEvent<number>) => isBuilder && changed(detail)}
   ></number-field>`;
@@ -52,15 +56,25 @@ export const sliderField = (
 };
 
 /** A line of text. */
-export const textField = (label: string, value: string, changed: (value: string) => void, { fault }: Options = {}) =>
+export const textField = (
+  label: string,
+  value: string,
+  changed: (value: string) => void,
+  { wrong, suggestions }: Options = {},
+) =>
   html`<div class="field">
     <label for=${idOf(label)}>${label}</label>
     <input
       id=${idOf(label)}
       .value=${live(value)}
-      aria-invalid=${fault !== undefined}
+      aria-invalid=${faultOf(label, wrong) !== ""}
+      aria-describedby="${idOf(label)}-error"
+      list=${suggestions ?? nothing}
+      autocomplete="off"
+      spellcheck="false"
       @input=${(event: Event) => changed(textOf(event))}
     />
+    ${fieldError(`${idOf(label)}-error`, faultOf(label, wrong))}
   </div>`;
 
 /** One of some values, each with its words. `others` is said where the value is none of them. */
@@ -82,12 +96,19 @@ export const selectField = (
 };
 
 /** A positive number that may be left empty, which is reported as 0. `empty` says what that means. */
-export const optionalField = (label: string, value: number, empty: string, changed: (value: number) => void, min = 1) =>
+export const optionalField = (
+  label: string,
+  value: number,
+  empty: string,
+  changed: (value: number) => void,
+  { min = 1, wrong }: Options = {},
+) =>
   html`<number-field
     label=${label}
     .value=${value || null}
     min=${min}
     placeholder=${empty}
+    fault=${faultOf(label, wrong)}
     @typed=${({ detail }: CustomEvent<number | null>) => changed(detail ?? 0)}
   ></number-field>`;
 

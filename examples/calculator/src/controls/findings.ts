@@ -9,11 +9,12 @@ import { count, counted } from "./words.js";
 /** The longest clause of a message that is shown as its remedy. */
 const SHORT = 100;
 
-/** Lists causes with their findings, and then findings without a cause. The infos are collapsed. */
-export const list = ({ findings, causes }: Pick<Checked, "findings" | "causes">) => {
+/** Lists causes with their findings, and then findings without a cause. The infos are collapsed, except those in `unfolded`. */
+export const list = ({ findings, causes }: Pick<Checked, "findings" | "causes">, unfolded: readonly string[] = []) => {
   const others = findings.filter((finding) => !isCovered(finding, causes));
   const items = (areInfos: boolean): TemplateResult[] => {
-    const isShown = ({ severity }: Cause | Finding): boolean => (severity === "info") === areInfos;
+    const isShown = ({ severity, code }: Cause | Finding): boolean =>
+      (severity === "info" && !unfolded.includes(code)) === areInfos;
     const ofCause = (cause: Cause): Finding[] => findings.filter((finding) => finding.cause === cause.code);
     return [
       ...causes.filter(isShown).map((cause) => causeItem(cause, ofCause(cause))),

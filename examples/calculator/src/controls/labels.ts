@@ -1,11 +1,13 @@
 // Errors speak of a request's fields; who looks at the page knows its labels.
 import type { ErrorDetails } from "podstripe";
-import { sizeOf } from "./words.js";
+import { capitalized, sizeOf } from "./words.js";
 
 /** What is wrong, in the page's words, and the label of the field where it can be mended. */
 export interface Wrong {
   message: string;
   label?: string;
+  /** The line beside that field, if it is shorter than the message. */
+  brief?: string;
 }
 
 const LABELS: { [path: string]: string } = {
@@ -17,6 +19,8 @@ const LABELS: { [path: string]: string } = {
   minInsyncReplicas: "Min in-sync replicas",
   maxExposurePercent: "Highest exposure (%)",
   seed: "Seed",
+  partitions: "Partitions to add",
+  throttle: "Throttle (MB/s)",
   maxMoves: "Most replicas to move",
   maxMovesPerBroker: "New replicas per broker per batch",
 };
@@ -31,14 +35,26 @@ const OF_CODE: { [code: string]: string } = {
 /** Labels must differ, so those of later topics are numbered. */
 export const topicLabel = (label: string, at: number): string => (at === 0 ? label : `${label} (topic ${at + 1})`);
 
-export function worded({ message, field, code }: Partial<ErrorDetails> & Pick<ErrorDetails, "message">): Wrong {
+export function worded(details: Partial<ErrorDetails> & Pick<ErrorDetails, "message">): Wrong {
+  const { message, field, code } = details;
   const at = Number(/^topics\[(\d+)\]/.exec(field ?? "")?.[1] ?? 0);
   const known = LABELS[field?.replace(`[${at}]`, "[0]") ?? ""] ?? OF_CODE[code ?? ""];
   const label = known && topicLabel(known, at);
   const own = field === undefined || label === undefined ? message : message.replace(field, label);
   // The placer's answer is about a whole number; that JSON could also carry it as text helps nobody here.
-  return { message: own.replace(" (in JSON, as decimal text where it may pass 2^53)", ""), ...(label && { label }) };
+  const words = own.replace(" (in JSON, as decimal text where it may pass 2^53)", "");
+  if (!label) return { message: words };
+  let brief = capitalized(words.replace(`${label}: `, ""));
+  if (code === "INVALID_TOPIC_EXCEPTION") brief = "Not a valid topic name";
+  if (code === "INVALID_REPLICATION_FACTOR" && Number(details.value) > 0) {
+    brief = details.brokers ? `Too few brokers: only ${details.brokers}` : "Too few brokers";
+  }
+  return { message: words, label, brief };
 }
+
+/** Returns the line for the field with this label, or "" if the error is about something else. */
+export const faultOf = (label: string, wrong?: Wrong): string =>
+  wrong?.label === label.replace(" (optional)", "") ? (wrong.brief ?? wrong.message) : "";
 
 /** The options and the shorthand of the library's messages, and the page's words for them. */
 const ADVICE: readonly (readonly [option: string | RegExp, words: string])[] = [

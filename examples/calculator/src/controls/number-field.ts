@@ -2,6 +2,7 @@
 import { LitElement, html, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { reportEdit, type Draft } from "./draft.js";
+import { fieldError } from "./field-error.js";
 import { field } from "./styles.js";
 
 /** Dispatches "typed" with each number, and "set" once it is committed. */
@@ -34,7 +35,7 @@ export class NumberField extends LitElement implements Draft {
         @input=${this.typed}
         @change=${() => this.problem || this.value === null || this.tell("set")}
       />
-      <span id="hint" class="fault" ?hidden=${this.problem === ""}>${this.problem || this.fault}</span>
+      ${fieldError("hint", this.problem || this.fault)}
     </div>`;
   }
 
@@ -57,7 +58,7 @@ export class NumberField extends LitElement implements Draft {
     const { entered, placeholder, min } = this;
     if (entered === null && (!placeholder || this.input.validity.badInput)) this.problem = "Enter a number.";
     else if (placeholder && entered !== null && entered < min) {
-      this.problem = `Enter at least ${min}, or leave it empty for ${placeholder}.`;
+      this.problem = `Enter at least ${min}, or leave it empty.`;
     } else {
       [this.problem, this.value] = ["", entered];
       this.tell("typed");

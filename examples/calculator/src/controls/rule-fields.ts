@@ -11,18 +11,8 @@ const INTERVALS = [...Array(51).keys()];
 /** Percentages that correspond to a whole interval. */
 const SHARES = [1, 2, 5, 10, 20, 50];
 
-const faultOf = (label: string, wrong: Wrong | undefined) => ({
-  fault: wrong?.label === label ? wrong.message : undefined,
-});
-
 export const intervalField = ({ interval }: Judged, change: Change, wrong?: Wrong): TemplateResult =>
-  sliderField(
-    "Canary interval",
-    interval,
-    INTERVALS,
-    (interval) => change({ interval }),
-    faultOf("Canary interval", wrong),
-  );
+  sliderField("Canary interval", interval, INTERVALS, (interval) => change({ interval }), { wrong });
 
 export const exposureField = ({ interval }: Judged, change: Change): TemplateResult =>
   selectField(
@@ -33,14 +23,8 @@ export const exposureField = ({ interval }: Judged, change: Change): TemplateRes
     "set by the interval",
   );
 
-export const minIsrField = (
-  label: string,
-  { minIsr }: Judged,
-  change: Change,
-  wrong?: Wrong,
-  min = 1,
-): TemplateResult =>
-  numberField(label, minIsr, (minIsr) => change({ minIsr }), { min, ...faultOf("Min in-sync replicas", wrong) });
+export const minIsrField = ({ minIsr }: Judged, change: Change, wrong?: Wrong, min = 1): TemplateResult =>
+  numberField("Min in-sync replicas", minIsr, (minIsr) => change({ minIsr }), { min, wrong });
 
 export function podField({ pod }: Judged, brokers: readonly Broker[], change: Change): TemplateResult {
   const pods = [...new Set([pod, ...brokers.flatMap((broker) => broker.pod ?? [])])].sort();

@@ -4,9 +4,10 @@ import { css } from "lit";
 /** A label above its field. */
 export const field = css`
   .field {
+    position: var(--field-position, relative);
     display: grid;
-    gap: 0.2rem;
-    margin: 0.5rem 0;
+    gap: 0.15rem;
+    padding-bottom: var(--field-gap, 1.15rem);
     font-size: 0.875rem;
   }
   .field select,
@@ -26,7 +27,15 @@ export const field = css`
     border-color: var(--broken);
   }
   .field .fault {
+    position: absolute;
+    inset: auto 0 0;
     color: var(--broken);
+    font-size: 0.78rem;
+    font-weight: 400;
+    line-height: 1.15rem;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+    overflow: hidden;
   }
   .field :focus-visible {
     outline: 2px solid var(--accent);
@@ -92,7 +101,7 @@ export const panel = css`
     display: grid;
     gap: 0 1rem;
     grid-template-columns: repeat(auto-fit, minmax(min(13rem, 100%), 1fr));
-    align-items: end;
+    align-items: start;
   }
   .check {
     display: block;
@@ -103,16 +112,19 @@ export const panel = css`
     max-height: 22rem;
     overflow: auto;
   }
-  .lead {
-    font-size: 1.05rem;
-  }
   .facts {
     margin: 0;
     font-size: 0.9rem;
   }
+  .marked dt,
+  .unmet {
+    color: var(--warning);
+  }
   .facts > div {
+    overflow-wrap: anywhere;
     display: grid;
-    grid-template-columns: 5rem minmax(0, 1fr);
+    gap: 0.5rem;
+    grid-template-columns: 5.6rem minmax(0, 1fr);
     padding: 0.15rem 0;
   }
   .facts dd {
@@ -121,7 +133,7 @@ export const panel = css`
   .changes td {
     text-align: start;
   }
-  .facts dt,
+  :where(.facts) dt,
   del {
     color: var(--faint);
   }
@@ -173,7 +185,12 @@ export const panel = css`
     gap: 0.4rem 0.6rem;
     align-items: center;
   }
+  /* The field's error goes below the slider. */
   .slid {
+    --field-position: static;
+    --field-gap: 0.3rem;
+    position: relative;
+    padding-bottom: 1.15rem;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }

@@ -3,22 +3,7 @@ import { count } from "podstripe-elements/data";
 
 export { count, counted } from "podstripe-elements/data";
 
-/** Two units, rounded down as the time is a lower bound: "2 h 3 min". */
-export function timed(seconds: number): string {
-  if (seconds < 60) return `${seconds} s`;
-  const at = UNITS.findIndex(([, length]) => seconds >= length);
-  const [[large, length], [small, part]] = [UNITS[at], UNITS[at + 1]] as [Unit, Unit];
-  const rest = Math.floor((seconds % length) / part);
-  return `${count(Math.floor(seconds / length))} ${large}${rest > 0 ? ` ${rest} ${small}` : ""}`;
-}
-
-type Unit = readonly [name: string, seconds: number];
-const UNITS: readonly Unit[] = [
-  ["d", 86_400],
-  ["h", 3600],
-  ["min", 60],
-  ["s", 1],
-];
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Lists the first three names. */
 export const firstOf = (names: readonly string[]): string =>

@@ -24,14 +24,13 @@ const randomSeed = (): string => String(crypto.getRandomValues(new BigInt64Array
 
 export function advancedFields(setting: Setting, change: Change, wrong: Wrong | undefined): TemplateResult {
   const spreads = Object.entries({ controller: "like Kafka's controller", grouped: "grouped by pod" });
-  const fault = wrong?.label === "Seed" ? wrong.message : undefined;
   return html`<div class="fields">
     <div class="row seed">
-      ${textField("Seed", setting.seed, (seed) => change({ seed }), { fault })}
+      ${textField("Seed", setting.seed, (seed) => change({ seed }), { wrong })}
       <button class="button" @click=${() => change({ seed: randomSeed() })}>New seed</button>
     </div>
     ${selectField("Spread", setting.spread, spreads, (spread) => change({ spread: spread as Setting["spread"] }))}
     ${exposureField(setting, change)} ${podField(setting, setting.brokers, change)}
-    ${minIsrField("Min in-sync replicas", setting, change, wrong)}
+    ${minIsrField(setting, change, wrong)}
   </div>`;
 }

@@ -11,7 +11,16 @@ export const designLayout: CSSResult = css`
       "setup more answers" 1fr / 15rem minmax(0, 1fr) 19rem;
   }
   .stage {
+    position: relative;
     grid-area: stage;
+  }
+  /* It covers the outdated diagram, so it moves nothing. */
+  .stage > .reason {
+    position: absolute;
+    z-index: 1;
+    inset-inline: 1rem;
+    background: var(--paper);
+    overflow-wrap: anywhere;
   }
   .setup {
     grid-area: setup;
@@ -26,7 +35,6 @@ export const designLayout: CSSResult = css`
     margin-top: 1.3rem;
   }
   .stage .knobs {
-    margin: -0.4rem 0 0.2rem;
     font-weight: 600;
   }
   /* These parts arrive after the first paint. Their room is reserved, so that nothing below them moves. */
@@ -54,7 +62,7 @@ export const designLayout: CSSResult = css`
     align-items: end;
   }
   .seed .button {
-    margin-bottom: 0.5rem;
+    margin-bottom: 1.15rem;
     white-space: nowrap;
   }
   placement-charts {

@@ -6,8 +6,9 @@ import "./cluster-panel.js";
 import "../controls/copy-button.js";
 import { cardOf } from "../sharing/facts.js";
 import { gaps, list } from "../controls/findings.js";
+import type { Wrong } from "../controls/labels.js";
 import "./first-steps.js";
-import { inputsOf, reachBar, type Headline, type Host, type Mode } from "../mode.js";
+import { faultHeadline, inputsOf, reachBar, type Headline, type Host, type Mode } from "../mode.js";
 import { RolloutView } from "../controls/rollout-view.js";
 import { definitions, intervalInWords } from "../controls/rule-fields.js";
 import { sentence, share, type Known } from "../controls/sentence.js";
@@ -76,15 +77,18 @@ export class DesignMode implements Mode {
     return setting && { setting, placed: this.placed.answer, reached };
   }
 
+  private get fault(): Wrong | undefined {
+    return this.placed.fault ?? (this.host.asked.design.broken.length > 0 ? this.reached.fault : undefined);
+  }
+
   get headline(): Headline {
-    const { known } = this;
+    const { known, fault } = this;
     const { design, pinned } = this.host.asked;
-    const fault = this.placed.fault ?? (design.broken.length > 0 ? this.reached.fault : undefined);
     if (known) this.said = sentence(known) ?? this.said;
     const pin = (): void => this.host.become({ pinned: pinned ? null : (this.shownSetting ?? null) });
     return {
-      text: fault?.message ?? this.said,
-      isFault: fault !== undefined,
+      text: this.said,
+      fault: fault && faultHeadline(fault),
       share: known && share(known),
       name: `${design.topic} (simulated)`,
       action: known && html`<button class="plain" @click=${pin}>${pinned ? "Unpin" : "Pin to compare"}</button>`,
@@ -92,13 +96,14 @@ export class DesignMode implements Mode {
   }
 
   render(): TemplateResult {
-    const { host } = this;
+    const { host, fault } = this;
     const { design } = host.asked;
     const wrong = this.placed.fault ?? this.reached.fault;
     const faded = host.isIncomplete || this.placed.isStale ? "old" : "";
     return html`<div class="design">
       <section class="stage card" aria-label="Canary rule and diagram">
-        ${canaryFields(design, (part) => host.change(part), wrong)} ${this.diagram(faded)} ${this.comparison}
+        ${canaryFields(design, (part) => host.change(part), wrong)}
+        ${fault ? html`<p class="card reason">${fault.message}</p>` : nothing} ${this.diagram(faded)} ${this.comparison}
         <p class="faint">${intervalInWords(design)}</p>
       </section>
       <section class="setup" aria-label="Cluster and topic">
@@ -188,7 +193,7 @@ export class DesignMode implements Mode {
     </div>`;
   }
 
-  /** Carries the topic over to the form of My cluster. */
+  /** Carries the topic and the rule over to My cluster, which selects the pod's brokers once it knows the cluster. */
   private readonly createForReal = (): void => {
     const { design, cluster } = this.host.asked;
     const topic = {
@@ -198,7 +203,11 @@ export class DesignMode implements Mode {
       replicationFactor: design.replicationFactor,
     };
     const task = { ...taskOf(cluster), kind: "create" as const, newTopics: [topic] };
-    this.host.become({ mode: "cluster", cluster: { ...cluster, task, step: "pod", broken: [] } });
+    const hasRule = design.interval > 0 && design.brokers.some(({ pod }) => pod === design.pod);
+    const pod = cluster.texts.length > 0 ? cluster.pod : design.pod;
+    const rule = hasRule ? { pod, interval: design.interval, canary: cluster.canary ?? [] } : {};
+    this.host.become({ mode: "cluster", cluster: { ...cluster, ...rule, task, step: "pod", broken: [] } });
+    if (hasRule) this.host.designed = { ...design };
   };
 
   get sharing(): Mode["sharing"] {

@@ -21,18 +21,18 @@ export class TopicPanel extends LitElement {
 
   override render() {
     const { topic, partitions, replicationFactor } = this.setting;
-    const faultOf = (label: string) => ({ fault: this.wrong?.label === label ? this.wrong.message : undefined });
+    const options = { wrong: this.wrong };
     return html`
       <h2>Topic</h2>
       <div class="fields">
-        ${textField("Name", topic, (topic) => put(this, { topic }), faultOf("Name"))}
-        ${sliderField("Partitions", partitions, PARTITIONS, (partitions) => put(this, { partitions }), faultOf("Partitions"))}
+        ${textField("Name", topic, (topic) => put(this, { topic }), options)}
+        ${sliderField("Partitions", partitions, PARTITIONS, (partitions) => put(this, { partitions }), options)}
         ${sliderField(
           "Replication factor",
           replicationFactor,
           FACTORS,
           (replicationFactor) => put(this, { replicationFactor }),
-          faultOf("Replication factor"),
+          options,
         )}
       </div>
     `;

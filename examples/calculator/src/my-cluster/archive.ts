@@ -1,5 +1,6 @@
 // The exported zip file and its commands. Commands contain only fixed text and numbers.
 import { strToU8, zipSync } from "fflate";
+import type { OverviewLine } from "podstripe";
 import type { Verdict } from "../analysis/verdict.js";
 
 export interface Files {
@@ -21,8 +22,8 @@ export interface Limits {
 
 export interface Warnings {
   verdict: Verdict;
-  /** For a drain, what is left on the brokers. */
-  outcome?: string;
+  /** The benefit, the cost and the risks of the plan. */
+  figures: readonly OverviewLine[];
   /** The planner's note if a broker that holds a moved partition is down. */
   brokersDown?: string;
 }
@@ -78,14 +79,16 @@ export function archiveOf(
 /** Messages can quote the user's names, so each is a comment on a single line. */
 const comment = (message: string): string => `# ${message.replaceAll(/[\p{Cc}\s]+/gu, " ")}\n`;
 
-function warning({ verdict: { sentence, errors, warnings, notChecked }, outcome }: Warnings): string {
+function warning({ verdict: { sentence, errors, warnings, checked, unmet }, figures }: Warnings): string {
   const lines = [
     ...errors,
     ...warnings.map((message) => `Warning: ${message}`),
-    ...notChecked.map(({ what, needs }) => `Not checked: ${what} (needs ${needs})`),
+    ...(unmet ? [unmet] : []),
+    ...figures.map(({ label, text }) => `${label}: ${text}`),
+    ...checked.notChecked.map(({ what, needs }) => `Not checked: ${what} (needs ${needs})`),
   ];
   const unchecked = errors.length > 0 ? " Kafka's tool does not check for them." : "";
-  const paragraphs = [`${sentence}${unchecked}\n`, lines.map(comment).join(""), outcome && `${outcome}\n`];
+  const paragraphs = [`${sentence}${unchecked}\n`, lines.map(comment).join("")];
   return `${paragraphs.filter(Boolean).join("\n")}\n`;
 }
 

@@ -8,7 +8,7 @@ import { count, counted } from "../controls/words.js";
 import { laidOut, type Mark, type Placed } from "./chart-layout.js";
 import { axisOf, pointsOf, type Point } from "./chart-points.js";
 import { choiceChartStyles } from "./choice-chart-styles.js";
-import { toCopy } from "./comparison.js";
+import { toCopy } from "./choice-list.js";
 
 /** The interval of KIP-1095's example, which is always shown. */
 const USUAL_INTERVAL = 10;

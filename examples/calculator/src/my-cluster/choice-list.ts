@@ -2,9 +2,8 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Recommendation, RecommendedChoice } from "podstripe";
 import { gaps, list } from "../controls/findings.js";
-import { counted } from "../controls/words.js";
+import { counted, sizeOf } from "../controls/words.js";
 import { named } from "../tasks/sentences.js";
-import { toCopy } from "./comparison.js";
 
 const TRADEOFFS: Record<RecommendedChoice["tradeoff"], string> = {
   current: "Current pod",
@@ -14,6 +13,12 @@ const TRADEOFFS: Record<RecommendedChoice["tradeoff"], string> = {
   spareBroker: "A spare broker",
   lowestExposure: "Lower exposure",
 };
+
+export function toCopy({ bytesMoved, sizesUnknown, replicasMoved }: RecommendedChoice): string {
+  if (replicasMoved === 0) return "nothing";
+  if (bytesMoved === null) return counted(replicasMoved, "replica");
+  return `${sizesUnknown > 0 ? "at least " : ""}${sizeOf(bytesMoved)}`;
+}
 
 const lacking = ({ coverage: { kindsWithout } }: RecommendedChoice): string =>
   kindsWithout.length > 0 ? ` (untested: ${kindsWithout.join(", ")})` : "";

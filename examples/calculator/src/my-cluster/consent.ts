@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Verdict } from "../analysis/verdict.js";
 import { checkbox } from "../controls/fields.js";
 import { asSentence, gaps } from "../controls/findings.js";
+import { facts, unmetRule } from "./plan-costs.js";
 
 /** It is not part of the state, so a link or file cannot carry it. */
 export class Consent {
@@ -26,11 +27,12 @@ export class Consent {
     return html`<div class="verdict">
       <div role=${errors.length > 0 ? "alert" : "status"}>
         <p><strong>${sentence}</strong></p>
+        ${unmetRule(verdict)}
         <ul class="findings">
           ${items("Error", errors)} ${items("Warning", warnings)}
         </ul>
       </div>
-      ${gaps(verdict)}
+      ${facts(verdict.risks)} ${gaps(verdict.checked)}
       ${errors.length > 0 ? checkbox("Export it despite the errors", this.allows(verdict), accept) : nothing}
     </div>`;
   }

@@ -10,15 +10,13 @@ export const exemptFields = (
   names: readonly string[],
   change: (part: Partial<Cluster>) => void,
 ): TemplateResult =>
-  html`<h3>Exempt topics</h3>
-    <p class="faint">They stay out of the canary pod.</p>
-    <list-field
-      label="Topic names, or prefixes that end in *"
+  html`<list-field
+      label="Exempt topic names, or prefixes that end in *"
       placeholder="payments, billing.*"
       .value=${[...exempt.topics, ...exempt.prefixes.map((prefix) => `${prefix}*`)].join(", ")}
       .accept=${(items: string[]) => change({ exempt: { ...exempt, ...exemptionsOf(items, names) } })}
     ></list-field>
-    ${checkbox("Exempt Kafka's internal topics, and so all coordinators", exempt.internal, (internal) =>
+    ${checkbox("Exempt Kafka's internal topics", exempt.internal, (internal) =>
       change({ exempt: { ...exempt, internal } }),
     )}`;
 

@@ -5,7 +5,7 @@ import { optionalField } from "../controls/fields.js";
 import type { Inventory } from "../analysis/inventory.js";
 import type { Host } from "../mode.js";
 import { save } from "../sharing/saved.js";
-import { taskOf, type PlanOptions } from "../state.js";
+import type { PlanOptions } from "../state.js";
 import { wordsOf } from "../tasks/task.js";
 import { counted } from "../controls/words.js";
 import type { Query } from "../workers/query.js";
@@ -22,23 +22,26 @@ export function exportStep(
   consent: Consent,
 ): TemplateResult {
   if (!listsTopics)
-    return html`<p>A plan needs the current topics. Add the output of kafka-topics --describe in step 1.</p>`;
+    return html`<p class="side">
+      A plan needs the current topics. Add the output of kafka-topics --describe in step 1.
+    </p>`;
   const { plan } = host.asked.cluster;
   const choose = (part: Partial<PlanOptions>): void => host.change({ plan: { ...plan, ...part } });
   const shown = query.fault ? undefined : query.answer?.files;
+  const verdict = shown && query.answer?.verdict;
   const settings = query.fault ? undefined : query.answer?.settings;
   const isCurrent = query.current !== undefined && !host.isIncomplete;
-  const moves = shown && isCurrent && consent.allows(shown.verdict) ? shown : undefined;
+  const moves = verdict && isCurrent && consent.allows(verdict) ? shown : undefined;
   const copy = (words: string, text: () => string | Promise<string> | undefined): TemplateResult =>
     html`<copy-button words=${words} ?disabled=${!moves} .text=${text}></copy-button>`;
   const throttle = (rate: number): void => choose({ throttle: rate === 0 ? "" : String(Math.round(rate * MEGABYTE)) });
   return html`<section class="card export side" aria-labelledby="export">
       <h2 id="export">Export the plan</h2>
       <div class="fields">
-        ${optionalField("Throttle (MB/s)", Number(plan.throttle) / MEGABYTE, "no throttle", throttle, 0.001)}
-        ${optionalField("New replicas per broker per batch", plan.perBroker, "no batches", (perBroker) => choose({ perBroker }))}
+        ${optionalField("Throttle (MB/s)", Number(plan.throttle) / MEGABYTE, "no throttle", throttle, { min: 0.001, wrong: query.fault })}
+        ${optionalField("New replicas per broker per batch", plan.perBroker, "no batches", (perBroker) => choose({ perBroker }), { wrong: query.fault })}
       </div>
-      ${shown ? consent.render(shown.verdict) : nothing}
+      ${verdict ? consent.render(verdict) : nothing}
       ${
         shown
           ? html`<div class="row">
@@ -63,7 +66,7 @@ export function exportStep(
       }
       ${settings && !query.answer?.moves ? settingsButtons(settings, !isCurrent) : nothing}
       ${settings ? publishing(isPublished, query.answer?.replacesRule) : nothing}
-      ${shown && !settings && taskOf(host.asked.cluster).kind === "isolate" ? html`<p class="warned">The zip has no pods.json or podstripe.toml, because this pod does not work. Step 2 says why.</p>` : nothing}
+      ${shown && !settings && query.answer?.isolated ? html`<p class="warned">The zip has no pods.json or podstripe.toml, because this pod does not work. Step 2 says why.</p>` : nothing}
     </section>
     <section class="plan below ${shown && !query.current ? "pending" : ""}" aria-labelledby="plan">
       <h2 id="plan">${wordsOf(host.asked.cluster).plan}</h2>

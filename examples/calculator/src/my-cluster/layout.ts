@@ -15,37 +15,50 @@ export const clusterLayout: CSSResult = css`
   :is(div.side, div.below) > * + * {
     margin-top: 0.7rem;
   }
-  /* The picture leads every step. The step's form or result is beside it, and the details are below it. */
+  /* The form comes first. The picture is beside it, and the details are below the picture. */
+  .workspace > :is(.below, .outcome) {
+    order: 1;
+  }
   @media (min-width: 60rem) {
-    .loaded {
-      grid-template: "map side" auto "below side" 1fr / minmax(0, 1fr) 26rem;
+    .loaded:not(.at-review) {
+      grid-template: "side map" auto "side below" 1fr / 26rem minmax(0, 1fr);
     }
-    .loaded.at-review {
-      grid-template: "map side" auto "health side" auto "below side" 1fr / minmax(0, 1fr) min(36rem, 42%);
-    }
-    .loaded > * {
-      grid-column: 1 / -1;
-    }
-    .loaded > cluster-map {
+    .loaded:not(.at-review) > cluster-map {
       grid-area: map;
     }
     .loaded > .side {
       grid-area: side;
     }
-    .loaded > .health {
-      grid-area: health;
-    }
     .loaded > .below {
       grid-area: below;
     }
+    .loaded.at-load .halves {
+      grid-template-columns: minmax(0, 1fr);
+    }
   }
   .loader,
-  details.picture {
+  .folded {
     padding: 0.5rem 1rem;
   }
-  :is(.loader, .picture) > summary {
+  :is(.loader, .folded) > summary {
     font-weight: 600;
     overflow-wrap: anywhere;
+  }
+  .rule {
+    padding: 0.15rem 0.8rem;
+    border-radius: 8px;
+    background: var(--surface);
+    overflow-wrap: anywhere;
+  }
+  .rule .fields {
+    padding-top: 0.4rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(16rem, 40%), 1fr));
+  }
+  .rule .check {
+    margin: 0;
+  }
+  .rule .plain {
+    margin-right: 0.5rem;
   }
   .steps {
     min-height: 2.5rem;
@@ -57,7 +70,6 @@ export const clusterLayout: CSSResult = css`
     display: none;
   }
   .steps ol {
-    flex-basis: 30rem;
     display: flex;
     flex-wrap: wrap;
     margin: 0;
@@ -74,7 +86,7 @@ export const clusterLayout: CSSResult = css`
     background: none;
     color: inherit;
     font: inherit;
-    font-size: clamp(0.8rem, 3.4vw, 0.95rem);
+    font-size: clamp(0.75rem, 3.4vw, 0.95rem);
     cursor: pointer;
   }
   .steps li button[aria-current] {
@@ -91,9 +103,6 @@ export const clusterLayout: CSSResult = css`
   .outcome .facts {
     margin: 0.5rem 0;
     overflow-wrap: anywhere;
-  }
-  .outcome .facts > div {
-    grid-template-columns: 6rem minmax(0, 1fr);
   }
   .options {
     display: grid;
@@ -120,14 +129,6 @@ export const clusterLayout: CSSResult = css`
     background: var(--tint);
     box-shadow: inset 0 0 0 1px var(--accent);
   }
-  .comparison {
-    margin-top: 0.5rem;
-  }
-  @media (min-width: 24rem) {
-    .comparison td {
-      white-space: nowrap;
-    }
-  }
   .title {
     justify-content: space-between;
   }
@@ -138,7 +139,7 @@ export const clusterLayout: CSSResult = css`
     display: flex;
     gap: 0.5rem;
     align-items: center;
-    margin: 0;
+    padding: 0;
   }
   .ways dt {
     margin-top: 0.6rem;
@@ -157,57 +158,53 @@ export const clusterLayout: CSSResult = css`
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
-  .outages {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 1rem;
-    align-items: baseline;
-    padding: 0.2rem 0.9rem;
-    border-left: 4px solid var(--warning);
-    background: var(--surface);
-  }
-  .outages h2 {
-    margin: 0;
-  }
   .isolation {
     border-left: 4px solid var(--warning);
     overflow-wrap: anywhere;
   }
-  .side .faint + h3,
   .isolation h3 {
     margin: 0.8rem 0 0;
   }
-  .isolation.well,
-  .outages.well {
+  .isolation.well {
     border-color: var(--good);
   }
-  .isolation.down,
-  .outages.down {
+  .isolation.down {
     border-color: var(--broken);
   }
-  .plan > h2 {
-    margin-bottom: 0;
+  .plan > :is(h2, .lead) {
+    display: inline;
+    margin-right: 0.5rem;
   }
   .tradeoff {
     display: grid;
     gap: 0.5rem 1rem;
-    grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
     margin: 0.5rem 0;
   }
-  .tradeoff .card {
+  @media (min-width: 44rem) {
+    .tradeoff {
+      grid-template: auto 1fr / repeat(2, minmax(0, 1fr));
+    }
+    .tradeoff .cost + .risks {
+      grid-area: 1 / 2 / 3;
+    }
+  }
+  .plan .card {
     padding-block: 0.4rem;
   }
-  .tradeoff h3 {
+  .plan h3 {
     margin: 0;
-  }
-  .side.plan :is(.lead, .facts) {
-    font-size: 0.85rem;
   }
   .benefit {
     border-top: 3px solid var(--good);
   }
   .cost {
+    border-top: 3px solid var(--follower);
+  }
+  .risks {
     border-top: 3px solid var(--warning);
+  }
+  .risks.rejected {
+    border-top-color: var(--broken);
   }
   .pending .tradeoff {
     opacity: 0.4;
@@ -222,7 +219,7 @@ export const clusterLayout: CSSResult = css`
     border-left: 4px solid var(--good);
     background: var(--surface);
   }
-  .verdict:has(.warning) {
+  .verdict:has(.warning, .marked, .unmet) {
     border-color: var(--warning);
   }
   .verdict:has(.error) {
@@ -238,13 +235,19 @@ export const clusterLayout: CSSResult = css`
       grid-template-columns: minmax(0, 1fr);
     }
     :host([data-mode="cluster"]) .answer .sentence {
-      min-height: 2.6em;
       font-size: 0.95rem;
+    }
+    .exempt {
+      grid-column: 1 / -1;
+    }
+    /* The steps beside it do the same. */
+    .steps > .primary {
+      display: none;
     }
     :host([data-mode="cluster"]) .about:not(:has(.waiting)) {
       display: none;
     }
-    .below .picture {
+    .folded:has(podstripe-matrix) {
       padding-inline: 0;
       border-inline: 0;
       border-radius: 0;

@@ -1,8 +1,9 @@
 // A text field for a list, which applies when typing pauses. Rejected text stays in the field, with the reason.
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { LitElement, html, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import { reportEdit, type Draft } from "../controls/draft.js";
+import { fieldError } from "../controls/field-error.js";
 import { textOf } from "../controls/fields.js";
 import { message } from "../state.js";
 import { field } from "../controls/styles.js";
@@ -15,6 +16,8 @@ export class ListField extends LitElement implements Draft {
   @property() label = "";
   @property() placeholder = "";
   @property() value = "";
+  /** What is wrong with the items that were accepted. */
+  @property() fault = "";
   /** Takes the items, which commas or spaces separate. Throws to reject them. */
   @property({ attribute: false }) accept: (items: string[]) => void = () => {};
   @state() problem = "";
@@ -47,11 +50,12 @@ export class ListField extends LitElement implements Draft {
         placeholder=${this.placeholder}
         .value=${live(this.text)}
         aria-invalid=${this.problem !== ""}
+        aria-describedby="hint"
         @input=${this.typed}
         @change=${this.finished}
         @blur=${this.finished}
       />
-      ${this.problem === "" ? nothing : html`<span class="fault" role="alert">${this.problem}</span>`}
+      ${fieldError("hint", this.problem || this.fault)}
     </div>`;
   }
 

@@ -11,7 +11,8 @@ const SERVER = "--bootstrap-server HOST:9092";
 const COMMANDS = Object.entries({
   "Everything, including disk capacity": `podstripe snapshot ${SERVER} -o cluster.json`,
   "Or, with Kafka's tools: topics": `kafka-topics.sh ${SERVER} --describe > topics.txt`,
-  "Brokers and racks": `kafka-cluster.sh list-endpoints --include-fenced-brokers ${SERVER} > brokers.txt`,
+  "Brokers and racks": `kafka-broker-api-versions.sh ${SERVER} > brokers.txt`,
+  "Or, from Kafka 4, with fenced brokers": `kafka-cluster.sh list-endpoints --include-fenced-brokers ${SERVER} > brokers.txt`,
   "Replica sizes": `kafka-log-dirs.sh ${SERVER} --describe > sizes.txt`,
 });
 
@@ -69,7 +70,8 @@ function missingFacts(inventory: Inventory): TemplateResult {
   const unracked = withoutRack === brokers.length ? "all brokers" : counted(withoutRack, "broker");
   const facts = [
     !brokersListed && "The brokers are inferred from replica lists, so an empty one is missing.",
-    withoutRack > 0 && `Racks are unknown for ${unracked}: paste the output of kafka-cluster list-endpoints.`,
+    withoutRack > 0 &&
+      `Racks are unknown for ${unracked}: paste the output of kafka-broker-api-versions, or of kafka-cluster list-endpoints in Kafka 4.`,
     unlistedBrokers.length > 0 &&
       `Referenced by topics but missing from the broker list: ${unlistedBrokers.join(", ")}.`,
     !listsTopics && "The topics are unknown: paste the output of kafka-topics --describe.",
@@ -77,7 +79,7 @@ function missingFacts(inventory: Inventory): TemplateResult {
       `min.insync.replicas is unknown for ${counted(inventory.topicsWithoutMinIsr, "topic")}: set it in step 2.`,
     inventory.rules.length === 0 &&
       brokers.some(({ pod }) => pod) &&
-      "Pods are known, but no rule: add podstripe.toml, or choose Isolate.",
+      "The input has pods, but no rule: add podstripe.toml, or check the rule above.",
     planned > 0 && `A plan for ${counted(planned, "partition")} is loaded: choose Isolate, then Review, to check it.`,
     topics.length > 0 &&
       !hasSizes &&

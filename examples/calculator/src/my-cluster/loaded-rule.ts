@@ -12,13 +12,25 @@ export function loadedSelection({ rules: [rule, other] }: Inventory): Selection 
   return { pod: rule.pod, interval: rule.interval, exempt: rule.exempt ?? EMPTY.exempt, canary: null };
 }
 
-/** Returns whether the selection is the input's rule, on the input's pod. */
+/** Returns whether the selection is the input's rule, on the input's pod. Other rules apply until brokers are selected. */
 export function followsRule(cluster: Cluster, inventory: Inventory): boolean {
   const loaded = loadedSelection(inventory);
+  if (!loaded) return inventory.rules.length > 0 && cluster.canary === null;
   const key = (own: Selection): string =>
     JSON.stringify([own.pod, own.interval, keyOf(own.exempt), membersOf(inventory.brokers, own)]);
-  return loaded !== undefined && key(loaded) === key(cluster);
+  return key(loaded) === key(cluster);
 }
+
+/** Returns where the rule of every task comes from. */
+export function ruleSource(cluster: Cluster, inventory: Inventory): "none" | "loaded" | "selected" {
+  if (inventory.rules.length > 0) return followsRule(cluster, inventory) ? "loaded" : "selected";
+  const hasPod = cluster.canary !== null || membersOf(inventory.brokers, cluster).length > 0;
+  return hasPod && cluster.interval !== 0 ? "selected" : "none";
+}
+
+/** Returns whether the input's rules apply, and are more than the fields of the rule can express. */
+export const hasFixedRules = (cluster: Cluster, inventory: Inventory): boolean =>
+  !loadedSelection(inventory) && followsRule(cluster, inventory);
 
 /** Inputs with the same pods and rules have the same key. */
 export const settingsKey = ({ rules, brokers }: Inventory): string =>

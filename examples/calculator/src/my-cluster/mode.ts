@@ -1,9 +1,9 @@
-// My cluster mode: four steps from pasted input to an exported plan.
+// My cluster mode: a task, and its four steps from pasted input to an exported plan.
 import { html, nothing, type TemplateResult } from "lit";
 import { membersOf } from "../cluster.js";
 import { clusterMap } from "../cluster-map/view.js";
 import { refusal } from "../sharing/exported.js";
-import type { Headline, Host, Mode } from "../mode.js";
+import { faultHeadline, type Headline, type Host, type Mode } from "../mode.js";
 import { sentence, share, type Known } from "../controls/sentence.js";
 import { EMPTY, STEPS, taskOf, type Cluster, type State, type Task, type Text } from "../state.js";
 import { CreationExport } from "../tasks/creation-export.js";
@@ -15,6 +15,7 @@ import { clusterSentence, named } from "../tasks/sentences.js";
 import { createsPartitions, missingInput, wordsOf } from "../tasks/task.js";
 import { counted } from "../controls/words.js";
 import { Consent } from "./consent.js";
+import { DesignedRule } from "./designed-rule.js";
 import { exportStep } from "./export-step.js";
 import { clusterLayout } from "./layout.js";
 import { loadStep } from "./load-step.js";
@@ -22,12 +23,12 @@ import { loadedSelection, settingsKey } from "./loaded-rule.js";
 import { PodStep } from "./pod-step.js";
 import { Queries } from "./queries.js";
 import { ReviewStep } from "./review-step.js";
+import { RuleBar } from "./rule-bar.js";
 import { RuleCheck } from "./rule-check.js";
 import { isSample } from "./sample-names.js";
 import { unpacked } from "./unzip.js";
 
 const NAMES = { load: "Load", review: "Review", export: "Export" };
-const NEXT = { pod: "review", review: "export the plan" };
 /** The throttle of a newly loaded cluster, in bytes per second. */
 const THROTTLE = "50000000";
 
@@ -36,6 +37,8 @@ export class ClusterMode implements Mode {
   private readonly pod: PodStep;
   private readonly review: ReviewStep;
   private readonly rule: RuleCheck;
+  private readonly bar: RuleBar;
+  private readonly designed: DesignedRule;
   /** The texts that were added last, and the state and the loaded settings before them. */
   private arrived: { texts: readonly Text[]; before: State; settings?: string } | undefined;
   /** What was skipped of the last input. */
@@ -52,6 +55,8 @@ export class ClusterMode implements Mode {
     this.pod = new PodStep(host, this.asks);
     this.review = new ReviewStep(host, this.asks);
     this.rule = new RuleCheck(host, this.asks, this.go);
+    this.bar = new RuleBar(host, this.rule.stopComparing);
+    this.designed = new DesignedRule(host, this.asks.designedPod);
   }
 
   get queries(): Mode["queries"] {
@@ -76,11 +81,20 @@ export class ClusterMode implements Mode {
     const cluster = hasSample ? { ...EMPTY, ...(task && { task: { ...task, brokers: [] } }) } : this.cluster;
     this.arrived = { texts, before: this.host.asked, settings: known && !hasSample ? settingsKey(known) : undefined };
     const plan = { ...cluster.plan, throttle: cluster.plan.throttle || THROTTLE };
-    const fresh = cluster.texts.length === 0 ? { broken: [], canary: null, topic: "", plan } : {};
+    const fresh: Partial<Cluster> = cluster.texts.length === 0 ? { broken: [], canary: null, topic: "", plan } : {};
+    // A pod without brokers is that of a design, which awaits its cluster. One that was tried on a sample does so again.
+    let { designed } = this.host;
+    if (cluster.texts.length === 0 && cluster.canary?.length === 0)
+      designed = { ...this.host.asked.design, interval: cluster.interval };
+    if (cluster.texts.length === 0 && designed) {
+      designed = { ...designed };
+      Object.assign(fresh, { canary: [], interval: designed.interval });
+    }
     this.host.become({
       mode: "cluster",
       cluster: { ...cluster, ...fresh, texts: [...cluster.texts, ...texts], step: "load" },
     });
+    this.host.designed = designed;
     this.skipped = { texts: this.cluster.texts, notes: opened.flatMap(({ note }) => note ?? []) };
   }
 
@@ -91,6 +105,7 @@ export class ClusterMode implements Mode {
       this.pod.preselect();
     }
     const [arrived, inventory] = [this.arrived, this.asks.inventory.current];
+    if (inventory && !arrived && this.asks.isLoaded) this.designed.complete(inventory);
     if (!arrived || !inventory) return;
     this.arrived = undefined;
     // JSON of an unknown kind is not kept as an input.
@@ -100,7 +115,8 @@ export class ClusterMode implements Mode {
     if (refused) queueMicrotask(() => this.host.become(arrived.before, refused));
     // New settings replace the selection. A link or a saved file keeps its own.
     const loaded = settingsKey(inventory) !== arrived.settings && loadedSelection(inventory);
-    if (loaded && !refused) queueMicrotask(() => this.host.change(loaded));
+    // Without them, the update lets a designed rule get its pod.
+    if (!refused) queueMicrotask(() => (loaded ? this.host.change(loaded) : this.host.requestUpdate()));
   }
 
   /** Whether new input has yet to be read, and may be rejected. */
@@ -118,8 +134,8 @@ export class ClusterMode implements Mode {
 
   private get answer(): Headline {
     const { inventory, stands, hasPartitions, isLoaded } = this.asks;
-    const fault = inventory.fault ?? (this.isIsolating ? stands.fault : undefined);
-    if (fault) return { text: fault.message, isFault: true };
+    if (inventory.fault) return { text: inventory.fault.message };
+    if (this.isIsolating && stands.fault) return { text: "", fault: faultHeadline(stands.fault) };
     if (this.cluster.texts.length === 0)
       return { text: "Load a cluster to see what a bad build affects, to create topics, or to plan moves." };
     if (!inventory.current) return { text: "Parsing the input." };
@@ -129,6 +145,7 @@ export class ClusterMode implements Mode {
     if (this.rule.isShown) return this.rule.headline;
     const { step, pod, interval } = this.cluster;
     if (step === "load") return { text: clusterSentence(inventory.current) };
+    if (this.host.engine.waitsFor("designedPod")) return { text: "Selecting brokers for the designed pod." };
     if (!this.isIsolating || missingInput(taskOf(this.cluster), inventory.current) !== undefined) {
       return taskHeadline(this.cluster, inventory.current, this.asks);
     }
@@ -153,49 +170,67 @@ export class ClusterMode implements Mode {
     return hasCard ? { redact, card: this.review.card(this.said), matrix: this.host.matrix } : { redact };
   }
 
+  /** Undefined until the user chooses. Links of the time before tasks are about isolating. */
+  private get chosen(): Task["kind"] | undefined {
+    const { task, step } = this.cluster;
+    return task?.kind ?? (step === "load" ? undefined : "isolate");
+  }
+
+  get navigation(): unknown {
+    return this.chosen ? taskPicker(this.chosen, this.choose) : nothing;
+  }
+
   render(): TemplateResult {
-    const { host, asks, cluster, go } = this;
-    const [task, inventory] = [taskOf(cluster), asks.isLoaded ? asks.inventory.answer : undefined];
-    const isFilled = inventory !== undefined && missingInput(task, inventory) === undefined;
+    const { host, asks, cluster } = this;
+    const inventory = asks.isLoaded ? asks.inventory.answer : undefined;
+    const isFilled = inventory !== undefined && missingInput(taskOf(cluster), inventory) === undefined;
     let step = inventory ? cluster.step : "load";
     if (step !== "load" && !isFilled) step = "pod";
-    const next = STEPS[STEPS.indexOf(step) + 1];
-    const isRejected = !this.isIsolating && (asks.created.fault ?? asks.effect.fault) !== undefined;
-    const isReady = isFilled && !(step === "pod" && (host.isIncomplete || isRejected));
+    const isRuleForm = this.isIsolating && step === "pod" && isFilled && !this.rule.isChecking;
+    const wrong = asks.created.fault ?? asks.effect.fault ?? (this.isIsolating ? asks.stands.fault : undefined);
+    const map = inventory ? clusterMap(host, asks, inventory, step) : nothing;
     return html`<div class="sequence">
-      <div class="row steps">
-        <ol aria-label="Steps">
-          ${STEPS.map(
-            (own, at) =>
-              html`<li>
-                <button
-                  aria-current=${own === step ? "step" : nothing}
-                  ?disabled=${own !== "load" && (!inventory || (own !== "pod" && !isReady))}
-                  @click=${() => go(own)}
-                >
-                  ${at + 1}. ${own === "pod" ? wordsOf(cluster).step : NAMES[own]}
-                </button>
-              </li>`,
-          )}
-        </ol>
-        ${step === "pod" ? taskPicker(cluster, this.choose) : nothing}
-        ${
-          (step === "pod" || step === "review") && next && !(this.rule.isShown && this.rule.isChecking)
-            ? html`<button class="button primary" ?disabled=${!isReady} @click=${() => go(next)}>
-                Next: ${NEXT[step]}
-              </button>`
-            : nothing
-        }
-      </div>
-      ${this.warnings} ${this.isIsolating ? this.rule.note : nothing}
+      ${this.chosen ? this.steps(step, isFilled) : taskPicker(undefined, this.choose)}
+      ${inventory ? this.bar.render(inventory, isRuleForm, wrong) : nothing} ${this.warnings}
       <div class="workspace at-${step} ${inventory ? "loaded" : ""}">
-        ${inventory ? clusterMap(host, asks, inventory, step) : nothing} ${this.step(step, isFilled)}
+        ${step === "review" && inventory ? this.review.render(inventory, map) : [this.step(step, isFilled), map]}
       </div>
     </div>`;
   }
 
+  private steps(step: Cluster["step"], isFilled: boolean): TemplateResult {
+    const { host, asks, cluster, go } = this;
+    const isRejected = !this.isIsolating && (asks.created.fault ?? asks.effect.fault) !== undefined;
+    const isReady = isFilled && !(step === "pod" && (host.isIncomplete || isRejected));
+    const isEnabled = (own: Cluster["step"]): boolean =>
+      own === "load" || (asks.isLoaded && (own === "pod" || isReady));
+    const nameOf = (own: Cluster["step"]): string => (own === "pod" ? wordsOf(cluster).step : NAMES[own]);
+    const item = (own: Cluster["step"], at: number): TemplateResult =>
+      html`<li>
+        <button aria-current=${own === step ? "step" : nothing} ?disabled=${!isEnabled(own)} @click=${() => go(own)}>
+          ${at + 1}. ${nameOf(own)}
+        </button>
+      </li>`;
+    const next = STEPS[STEPS.indexOf(step) + 1];
+    // The check of a loaded rule has its own buttons.
+    const hasNext = next && asks.isLoaded && !(this.isIsolating && this.rule.isShown && this.rule.isChecking);
+    return html`<div class="row steps">
+      <ol aria-label="Steps">
+        ${STEPS.map(item)}
+      </ol>
+      ${
+        hasNext
+          ? html`<button class="button primary" ?disabled=${!isEnabled(next)} @click=${() => go(next)}>
+              Next: ${next === "export" ? "export the plan" : nameOf(next).toLowerCase()}
+            </button>`
+          : nothing
+      }
+    </div>`;
+  }
+
   private readonly go = (step: Cluster["step"]): void => {
-    this.host.change({ step });
+    this.host.change({ step, task: taskOf(this.cluster) });
+    this.bar.isOpen = false;
     if (step === "pod" && this.isIsolating) this.pod.opened();
     scrollTo({ top: 0 });
   };
@@ -212,11 +247,10 @@ export class ClusterMode implements Mode {
     const inventory = asks.inventory.answer;
     if (step === "load" || !inventory) {
       const notes = this.skipped?.texts === cluster.texts ? this.skipped.notes : [];
-      return html`${asks.isLoaded ? taskPicker(cluster, this.choose) : nothing}
-        <div class="below">
-          ${this.rule.card} ${notes.map((note) => html`<p class="faint" role="note">${note}</p>`)}
-          ${loadStep(host, asks.inventory)}
-        </div>`;
+      return html`<div class="side">
+        ${this.rule.card} ${notes.map((note) => html`<p class="faint" role="note">${note}</p>`)}
+        ${loadStep(host, asks.inventory)}
+      </div>`;
     }
     const task = taskOf(cluster);
     if (step === "pod" && !(this.isIsolating && isFilled)) return taskForm(host, asks, inventory);
@@ -225,15 +259,14 @@ export class ClusterMode implements Mode {
       return html`<div class="side">${this.rule.card} ${assumedMinIsr(host, inventory, asks.stands.fault)}</div>`;
     }
     if (step === "pod") return this.pod.render(inventory);
-    return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory, this.consent);
+    return exportStep(host, asks.mended, inventory, this.consent);
   }
 
   /** Problems with the input, which stay visible in the later steps. */
   private get warnings(): unknown {
     const { entries = [], notes = [], brokers = [], topics = [] } = this.asks.inventory.answer ?? {};
-    const { canary, exempt } = this.isIsolating ? this.cluster : EMPTY;
+    const { canary, exempt } = this.cluster;
     const outdated = this.asks.inventory.answer?.outdated;
-    const violations = this.asks.compliance.answer?.violations ?? 0;
     const rejected = entries.filter(({ fault }) => fault).length;
     const known = new Set(brokers.map(({ id }) => id));
     const unknownBrokers = canary?.filter((id) => !known.has(id)) ?? [];
@@ -245,10 +278,6 @@ export class ClusterMode implements Mode {
       ...(this.asks.usage.answer?.omissions ?? []).map(
         (sign) => `The figures cover only the listed partitions: ${sign}.`,
       ),
-      violations > 0 &&
-        !this.isIsolating &&
-        this.cluster.step !== "load" &&
-        `The rule is already broken by ${counted(violations, "partition")}, which Isolate repairs. This task reports only those that it changes.`,
       ...notes.map(
         ({ code, message }) =>
           `${code === "INPUTS_CONFLICT" || code === "RULE_REPLACED" ? "Conflict" : "Note"}: ${message}.`,

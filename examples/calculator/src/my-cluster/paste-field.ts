@@ -66,8 +66,8 @@ export class PasteField extends LitElement {
           @input=${(event: Event) => (this.draft = textOf(event))}
         ></textarea>
         <span id="kinds" class="faint">
-          kafka-topics --describe, list-endpoints, kcat -L, log-dirs, plans, podstripe snapshot, pods.json,
-          podstripe.toml, an exported zip
+          kafka-topics --describe, api-versions, list-endpoints, kcat -L, log-dirs, plans, podstripe snapshot,
+          pods.json, podstripe.toml, an exported zip
         </span>
       </div>
       ${

@@ -1,23 +1,22 @@
-// Step 2: the recommendation, the selected pod and interval, and their outcome.
+// Step 2: the recommendation, and the outcome of the selected pod and interval.
 import { html, nothing, type TemplateResult } from "lit";
 import type { RecommendedChoice, Share } from "podstripe";
 import type { Inventory } from "../analysis/inventory.js";
 import type { Outcome } from "../analysis/recommendation.js";
-import { brokersOf, membersOf } from "../cluster.js";
+import { membersOf } from "../cluster.js";
 import { numberField } from "../controls/fields.js";
+import { list } from "../controls/findings.js";
 import { withoutFlags } from "../controls/labels.js";
-import { definitions, intervalField, intervalInWords, podField } from "../controls/rule-fields.js";
+import { definitions, intervalInWords } from "../controls/rule-fields.js";
 import type { Headline, Host } from "../mode.js";
 import { EMPTY, message, type Cluster } from "../state.js";
 import { assumedMinIsr } from "../tasks/forms.js";
 import { todayAndAfter } from "../tasks/headline.js";
-import { brokerPicker } from "./broker-picker.js";
 import type { Point } from "./chart-points.js";
 import "./choice-chart.js";
 import { choiceList } from "./choice-list.js";
-import { comparison, estimate, type Figures } from "./comparison.js";
-import { exemptFields } from "./exempt-fields.js";
 import { keyOf, ownExemptions } from "./exemptions.js";
+import { facts } from "./plan-costs.js";
 import type { Queries } from "./queries.js";
 
 /** From this many partitions, planning takes long enough for an estimate to be shown first. */
@@ -127,20 +126,17 @@ export class PodStep {
     );
   }
 
-  private get today(): Figures | undefined {
+  private get today(): Share | undefined {
     const { answer, fault } = this.asks.stands;
-    const radius = fault ? undefined : answer?.reach.pods.find(({ name }) => name === this.cluster.pod);
-    return radius && { partitions: radius.hosted, offline: radius.offline.part };
+    return fault ? undefined : answer?.reach.pods.find(({ name }) => name === this.cluster.pod)?.hosted;
   }
 
-  /** The figures that the blast radius gives while the selection is still being planned. */
-  private get estimate(): { today: Figures; canaries: Share; last: RecommendedChoice } | undefined {
+  /** The exposure that the blast radius predicts while the selection is still being planned. */
+  private get estimate(): Share | undefined {
     const { inventory, outcome, stands } = this.asks;
-    const [last, canaries] = [this.outcome?.choice, stands.current?.canaries];
-    const isWaiting = !outcome.current && last !== this.selected && (inventory.answer?.partitions ?? 0) >= SLOW_TO_PLAN;
-    if (!isWaiting || !last || !canaries) return undefined;
-    const today = last.podBrokers.join() === this.members.join() ? last.before : this.today;
-    return today && { today, canaries, last };
+    const last = this.outcome?.choice;
+    if (outcome.current || !last || last === this.selected) return undefined;
+    return (inventory.answer?.partitions ?? 0) >= SLOW_TO_PLAN ? stands.current?.canaries : undefined;
   }
 
   /** The last outcome of a selection, which stays until there is a new one. */
@@ -155,36 +151,19 @@ export class PodStep {
   /** Returns undefined until a pod is selected. */
   get headline(): Pick<Headline, "text" | "share" | "planned"> | undefined {
     const [choice, rough] = [this.outcome?.choice, this.estimate];
-    const before = (rough?.today ?? choice?.before ?? this.today)?.partitions;
+    const before = rough ? this.today : (choice?.before.partitions ?? this.today);
     if (!before || this.members.length === 0) return undefined;
-    const after = rough?.canaries ?? choice?.after.partitions;
+    const after = rough ?? choice?.after.partitions;
     return { text: todayAndAfter(this.cluster.pod, before, after, rough !== undefined), share: before, planned: after };
   }
 
   render(inventory: Inventory): TemplateResult {
-    const { cluster, change } = this;
-    const brokers = brokersOf(inventory.brokers, cluster);
-    const hasOtherPods = inventory.brokers.some(({ pod }) => pod && pod !== cluster.pod);
-    const wrong = this.asks.stands.fault;
-    return html`<div class="side">
-        <section class="card" aria-labelledby="pod">
-          <h2 id="pod">Canary pod</h2>
-          <p class="faint">Its brokers get a new build first. Select some from each rack in the picture.</p>
-          ${brokerPicker(brokers, cluster.pod, change)}
-          ${hasOtherPods ? podField(cluster, brokers, (part) => change({ ...part, canary: null })) : nothing}
-          ${intervalField(cluster, change, wrong)}
-          <p class="faint">${intervalInWords(cluster)}</p>
-          ${exemptFields(cluster, inventory.topics, change)} ${assumedMinIsr(this.host, inventory, wrong)}
-        </section>
-        ${
-          inventory.listsTopics && !this.host.isIncomplete
-            ? html`<section class="card outcome" aria-labelledby="outcome">
-                <h2 id="outcome">Your selection</h2>
-                ${this.comparison}
-              </section>`
-            : nothing
-        }
-      </div>
+    const hasOutcome = inventory.listsTopics && !this.host.isIncomplete;
+    return html`<section class="card outcome side" aria-labelledby="outcome">
+        <h2 id="outcome">Your selection</h2>
+        <p class="faint">The pod gets a new build first. ${intervalInWords(this.cluster)}</p>
+        ${assumedMinIsr(this.host, inventory, this.asks.stands.fault)} ${hasOutcome ? this.comparison : nothing}
+      </section>
       <section class="card advice below" aria-labelledby="advice">
         <h2 id="advice">Recommendation</h2>
         ${inventory.listsTopics ? this.advice : html`<p>A recommendation needs the current topics. Add them in step 1.</p>`}
@@ -200,8 +179,8 @@ export class PodStep {
     const refused = this.refused?.cluster === cluster ? this.refused.words : undefined;
     return html`<div class="options ${found && isStale ? "old" : ""}">
       <div>
-        ${numberField("Highest exposure (%)", limit, this.setLimit, { min: 1 })}
-        ${fault ? html`<p class="fault" role="alert">No recommendation: ${fault.message}</p>` : nothing}
+        ${numberField("Highest exposure (%)", limit, this.setLimit, { min: 1, wrong: fault })}
+        ${fault ? html`<p class="fault">No recommendation: ${fault.message}</p>` : nothing}
         ${found || fault ? nothing : html`<p>Finding the best pod.</p>`}
         ${found ? choiceList(found, this.selected, (choice) => this.select(choice)) : nothing}
       </div>
@@ -224,13 +203,13 @@ export class PodStep {
     const { outcome, members, estimate: rough } = this;
     const { fault, isStale, result } = this.asks.outcome;
     if (members.length === 0) return html`<p>Select a choice or the canary brokers to see the outcome.</p>`;
-    if (rough) return estimate(rough.today, rough.canaries, rough.last);
     if (!outcome) return html`<p class=${fault ? "fault" : ""}>${fault?.message ?? "Planning."}</p>`;
     const [exposed, limit] = [outcome.choice?.after.partitions, this.asks.recommended.current?.maxExposurePercent];
     const isOver = exposed && limit && exposed.part * 100 > exposed.whole * limit;
-    return html`<div class=${isStale && outcome === result?.answer ? "old" : ""}>
+    return html`<div class=${rough || (isStale && outcome === result?.answer) ? "old" : ""}>
       ${isOver ? html`<p class="warned" role="note">This selection is over the highest exposure of ${limit}%.</p>` : nothing}
-      ${comparison(outcome, this.today)}
+      ${outcome.obstacles.map((words) => html`<p class="fault">This selection does not work: ${withoutFlags(words)}.</p>`)}
+      ${outcome.choice ? [facts(outcome.choice.overview.lines), list({ findings: outcome.choice.findings, causes: [] })] : nothing}
     </div>`;
   }
 }

@@ -5,7 +5,7 @@ import "../controls/copy-button.js";
 import { emptyCanary } from "../controls/empty-canary.js";
 import { list } from "../controls/findings.js";
 import { Consent } from "./consent.js";
-import { benefitsList, changesOf, changesTable, costsList } from "./plan-costs.js";
+import { changesOf, changesTable, facts } from "./plan-costs.js";
 import type { Proposal } from "../analysis/proposal.js";
 import { panel } from "../controls/styles.js";
 import { count } from "../controls/words.js";
@@ -30,7 +30,7 @@ export class ProposalCard extends LitElement {
 
   override render() {
     if (!this.proposal) return nothing;
-    const { name, fault, summary, changes = [], costs, costFault, files, canary, isolated, verdict } = this.proposal;
+    const { name, fault, summary, changes = [], tradeoff, costFault, files, canary, isolated, verdict } = this.proposal;
     if (!summary || !verdict) {
       return html`<h3>${name}</h3>
         <p class="fault">No plan: ${fault}</p>`;
@@ -41,8 +41,8 @@ export class ProposalCard extends LitElement {
       <h3>${name}</h3>
       <p class="lead">${changed > 0 ? changesOf({ ...summary, partitions: changed }) : "No partition changes."}</p>
       ${isolated && canary ? emptyCanary(isolated, canary) : nothing}
-      ${costs ? [benefitsList(costs), costsList(costs), list(costs.checked)] : html`<p class="faint">Cannot estimate the cost: ${costFault}</p>`}
-      ${files && verdict.errors.length > 0 ? this.consent.render(verdict) : nothing}
+      ${tradeoff ? facts([...tradeoff.benefit, ...tradeoff.cost]) : html`<p class="faint">Cannot estimate the cost: ${costFault}</p>`}
+      ${files && verdict.errors.length > 0 ? this.consent.render(verdict) : [facts(verdict.risks), list(verdict.checked)]}
       ${
         files
           ? html`<p class="row">

@@ -19,6 +19,7 @@ export class Queries {
   readonly judged: Query<"judged">;
   readonly recommended: Query<"recommended">;
   readonly recommendedAt: Query<"recommendedAt">;
+  readonly designedPod: Query<"designedPod">;
   readonly outcome: Query<"outcome">;
   readonly mended: Query<"mended">;
   readonly created: Query<"created">;
@@ -41,6 +42,7 @@ export class Queries {
     this.judged = new Query(engine, "judged", "Checking the cluster");
     this.recommended = new Query(engine, "recommended", "Finding the best pod");
     this.recommendedAt = new Query(engine, "recommendedAt", "Selecting brokers");
+    this.designedPod = new Query(engine, "designedPod", "Selecting brokers");
     this.outcome = new Query(engine, "outcome", "Planning the selection");
     this.mended = new Query(engine, "mended", "Planning");
     this.created = new Query(engine, "created", "Placing partitions");
@@ -54,7 +56,7 @@ export class Queries {
   }
 
   private get derived() {
-    const choosing = [this.recommended, this.recommendedAt, this.outcome];
+    const choosing = [this.recommended, this.recommendedAt, this.designedPod, this.outcome];
     return [
       this.usage,
       this.effect,
@@ -109,7 +111,7 @@ export class Queries {
     const hasMoves = kind === "isolate" ? hasPod : !createsPartitions(taskOf(cluster));
     if (hasMoves && step !== "load") this.effect.ask(cluster, [...rule, plan.partial, plan.internalTopics]);
     else this.effect.clear();
-    if (kind !== "isolate") return this.askForTask(cluster, view);
+    if (kind !== "isolate") return this.askForTask(cluster, rule, view);
     if (step === "pod" && !isChecking && inventory.listsTopics) {
       // This step describes the cluster as it is today, whatever Review shows.
       this.stands.ask({ ...cluster, as: "current", broken: [] }, ["today", ...rule]);
@@ -128,18 +130,18 @@ export class Queries {
     }
     const needsRepair = isChecking && this.compliance.current?.holds === false;
     if ((step === "review" || step === "export" || needsRepair) && inventory.listsTopics)
-      this.mended.ask(cluster, [...rule, plan, step === "export"]);
+      this.mended.ask(cluster, [...rule, plan, step]);
   }
 
-  private askForTask(cluster: Cluster, view: unknown[]): void {
-    const { texts, step, minIsr, broken, plan } = cluster;
+  private askForTask(cluster: Cluster, rule: unknown[], view: unknown[]): void {
+    const { step, broken, plan } = cluster;
     const task = taskOf(cluster);
     if (step === "load") return;
-    if (createsPartitions(task)) this.created.ask(cluster, [texts, task, minIsr, broken, step === "export"]);
-    else this.mended.ask(cluster, [texts, task, minIsr, plan, step === "export"]);
-    if (step !== "review" || !this.hasPartitions) return;
+    if (createsPartitions(task)) this.created.ask(cluster, [...rule, broken, step === "export"]);
+    else this.mended.ask(cluster, [...rule, plan, step]);
+    if (step !== "review" || !this.hasPartitions || createsPartitions(task)) return;
     this.judged.ask(cluster, view);
-    if (!createsPartitions(task)) this.draw(cluster, view);
+    this.draw(cluster, view);
   }
 
   private readonly ranked = memo(withMoves);

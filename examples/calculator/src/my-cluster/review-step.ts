@@ -1,4 +1,4 @@
-// Step 3: current outages, the plan's benefit and cost, the topics, and the findings.
+// Step 3: the plan's benefit, cost and risks. The topics, the findings and the blast radius are folded.
 import { html, nothing, type TemplateResult } from "lit";
 import "../controls/answers-panel.js";
 import type { Card } from "../sharing/card.js";
@@ -7,61 +7,73 @@ import { cardOf } from "../sharing/facts.js";
 import { selectField } from "../controls/fields.js";
 import { gaps, list } from "../controls/findings.js";
 import type { Inventory } from "../analysis/inventory.js";
-import type { Health, Judgment } from "../analysis/judged.js";
+import type { Judgment } from "../analysis/judged.js";
 import type { Planned } from "../analysis/plan.js";
 import type { Host } from "../mode.js";
 import { changesOf } from "./plan-costs.js";
 import "./proposal-card.js";
 import { taskOf, type Cluster } from "../state.js";
-import { creationReview } from "../tasks/creation-review.js";
+import { creationDiagram, creationSummary } from "../tasks/creation-review.js";
 import { createsPartitions, wordsOf } from "../tasks/task.js";
-import { count, counted } from "../controls/words.js";
+import { counted } from "../controls/words.js";
 import { diagram } from "./diagram.js";
+import { ruleSource } from "./loaded-rule.js";
 import { planSummary, topicChanges } from "./plan-summary.js";
 import type { Queries } from "./queries.js";
 import "./topic-table.js";
 
 export class ReviewStep {
+  /** Whether the state has referred to the diagram, which then stays unfolded. */
+  private showsDiagram = false;
+
   constructor(
     private readonly host: Host,
     private readonly asks: Queries,
   ) {}
 
-  render(inventory: Inventory): TemplateResult {
+  render(inventory: Inventory, map: unknown): TemplateResult {
     const { asks } = this;
     const { cluster } = this.host.asked;
     const [{ judged, stands }, task] = [asks, taskOf(cluster)];
     const judgment = judged.fault ? undefined : judged.answer;
-    const health = html`<div class="health">
-      ${judged.fault ? html`<p class="fault" role="alert">${judged.fault.message}</p>` : nothing}
-      ${judgment?.health ? outages(judgment.health, inventory) : nothing}
-    </div>`;
-    if (createsPartitions(task))
-      return html`${health} ${creationReview(asks.created, cluster, (topic) => this.open(topic))}`;
+    const isCreating = createsPartitions(task);
+    const query = isCreating ? asks.created : asks.mended;
+    let summary: unknown = html`<p>A plan needs the current topics. Add them in step 1.</p>`;
+    if (isCreating) summary = creationSummary(asks.created, cluster);
+    else if (inventory.listsTopics) summary = planSummary(this.host, asks.mended);
+    const plan = html`<section class="plan ${query.answer && !query.current ? "pending" : ""}" aria-labelledby="plan">
+        <h2 id="plan">${wordsOf(cluster).plan}</h2>
+        ${summary}
+      </section>
+      ${map}`;
+    if (isCreating) return html`${plan} ${creationDiagram(asks.created, cluster, (topic) => this.open(topic))}`;
+    if (!asks.hasPartitions) return plan;
+
     const planned = asks.mended.fault ? undefined : asks.mended.answer;
-    return html`
-      ${health}
-      ${
-        inventory.listsTopics
-          ? html`<section class="plan side ${planned && !asks.mended.current ? "pending" : ""}" aria-labelledby="plan">
-              <h2 id="plan">${wordsOf(cluster).plan}</h2>
-              ${planSummary(this.host, asks.mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
-            </section>`
-          : nothing
-      }
-      <div class="below">${asks.hasPartitions ? this.topics(inventory, judgment, planned) : nothing}</div>
-      ${
-        task.kind === "isolate" && asks.hasPartitions
-          ? html`${judgment ? this.findings(judgment) : nothing}
-              <div class="halves">
-                <section class="answers" aria-label="Blast radius">
-                  <answers-panel .reach=${stands.fault ? undefined : stands.answer?.reach}></answers-panel>
-                </section>
-                <section aria-label="Rollout">${asks.rollout.render(cluster.broken)}</section>
-              </div>`
-          : nothing
-      }
-    `;
+    if (cluster.topic !== "" || cluster.as !== "current" || cluster.broken.length > 0) this.showsDiagram = true;
+    const isolation = (): TemplateResult =>
+      html`<details class="folded report" ?open=${inventory.planned > 0}>
+          <summary>Findings and other plans</summary>
+          ${judgment ? this.findings(judgment) : nothing}
+        </details>
+        <details class="folded printed">
+          <summary>Blast radius and rollout</summary>
+          <div class="halves">
+            <section class="answers" aria-label="Blast radius">
+              <answers-panel .reach=${stands.fault ? undefined : stands.answer?.reach}></answers-panel>
+            </section>
+            <section aria-label="Rollout">${asks.rollout.render(cluster.broken)}</section>
+          </div>
+        </details>`;
+    return html`${plan} ${judged.fault ? html`<p class="fault" role="alert">${judged.fault.message}</p>` : nothing}
+      <div class="folds">
+        <details class="folded" ?open=${this.showsDiagram}>
+          <summary>Topics and their diagrams</summary>
+          <div class="halves">${this.topics(inventory, judgment, planned)}</div>
+        </details>
+        ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
+        ${task.kind === "isolate" ? isolation() : nothing}
+      </div>`;
   }
 
   private topics(inventory: Inventory, judgment: Judgment | undefined, planned: Planned | undefined): TemplateResult {
@@ -71,12 +83,12 @@ export class ReviewStep {
         <topic-table
           .rows=${judgment?.rows}
           .changes=${planned?.moves?.topics}
-          .hasRule=${inventory.rules.length > 0 || taskOf(this.host.asked.cluster).kind === "isolate"}
+          .hasRule=${ruleSource(this.host.asked.cluster, inventory) !== "none"}
           .selected=${drawn.answer?.topic}
           @selected=${({ detail }: CustomEvent<string>) => this.open(detail)}
         ></topic-table>
       </section>
-      <section class="card picture" aria-label="Diagram">${this.diagram(inventory)}</section>
+      <section class="picture" aria-label="Diagram">${this.diagram(inventory)}</section>
     `;
   }
 
@@ -109,21 +121,18 @@ export class ReviewStep {
       <button class="button" @click=${() => this.asks.generate()}>Generate a new assignment</button>
       It places every replica anew, so it usually moves more than the plan above.
     </p>`;
-    return html`<section class="report" aria-labelledby="findings">
-      <h2 id="findings">Findings</h2>
-      <div class="halves">
-        ${plan ? checked("The pasted plan", plan) : nothing}
-        ${cost ? html`<proposal-card .proposal=${cost} ?disabled=${!judged.current}></proposal-card>` : nothing}
-        ${topics ? checked("The topics", topics) : nothing}
-        <div class="preflight">
-          <p>
-            New topics and deployments: ${preflight.found === 0 ? "no findings" : counted(preflight.found, "finding")}.
-          </p>
-          ${list(preflight)} ${gaps(preflight)}
-        </div>
-        ${proposal ? html`<proposal-card .proposal=${proposal}></proposal-card>` : topics ? generate : nothing}
+    return html`<div class="halves">
+      ${plan ? checked("The pasted plan", plan) : nothing}
+      ${cost ? html`<proposal-card .proposal=${cost} ?disabled=${!judged.current}></proposal-card>` : nothing}
+      ${topics ? checked("The topics", topics) : nothing}
+      <div class="preflight">
+        <p>
+          New topics and deployments: ${preflight.found === 0 ? "no findings" : counted(preflight.found, "finding")}.
+        </p>
+        ${list(preflight)} ${gaps(preflight)}
       </div>
-    </section>`;
+      ${proposal ? html`<proposal-card .proposal=${proposal}></proposal-card>` : topics ? generate : nothing}
+    </div>`;
   }
 
   /** Returns undefined unless every result on screen is current. */
@@ -157,27 +166,3 @@ const checked = (what: string, result: Checked): TemplateResult =>
     </p>
     ${list(result)} ${gaps(result)}
   </div>`;
-
-function outages(health: Health, { brokers, unlistedBrokers }: Inventory): TemplateResult {
-  const down = [...brokers.filter(({ fenced }) => fenced).map(({ id }) => id), ...unlistedBrokers];
-  const counts = Object.entries({
-    offline: health.offline,
-    "under min ISR": health.underMinIsr,
-    "under-replicated": health.underReplicated,
-    "being reassigned": health.moving,
-  });
-  const found = counts.filter(([, number]) => number > 0).map(([what, number]) => `${count(number)} ${what}`);
-  const isWell = found.length + down.length + health.unknown === 0;
-  return html`<section
-    class="outages ${isWell ? "well" : found.length + down.length > 0 ? "down" : ""}"
-    aria-labelledby="outages"
-  >
-    <h2 id="outages">Current outages</h2>
-    <p>
-      ${isWell ? `None. All ${count(health.partitions)} partitions are in sync.` : nothing}
-      ${found.length > 0 ? `Of ${counted(health.partitions, "partition")}: ${found.join(", ")}.` : nothing}
-      ${down.length > 0 ? `Brokers that are fenced or not listed: ${down.join(", ")}.` : nothing}
-      ${health.unknown > 0 ? `The input does not show the health of ${counted(health.unknown, "partition")}.` : nothing}
-    </p>
-  </section>`;
-}

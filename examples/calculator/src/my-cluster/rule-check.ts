@@ -1,9 +1,10 @@
 // What the page shows for an input with a rule: the check of that rule, or a comparison with it.
-import { html, nothing } from "lit";
+import { nothing } from "lit";
+import { membersOf } from "../cluster.js";
 import type { Headline, Host } from "../mode.js";
 import { taskOf, type Cluster } from "../state.js";
 import { isolationCard, verdictOf } from "./isolation-card.js";
-import { followsRule, loadedSelection } from "./loaded-rule.js";
+import { followsRule, hasFixedRules } from "./loaded-rule.js";
 import type { Queries } from "./queries.js";
 
 export class RuleCheck {
@@ -37,47 +38,32 @@ export class RuleCheck {
     const text = current ? verdictOf(current) : (failure?.message ?? "Checking the rule.");
     const broken =
       current && current.holds !== null ? { part: current.violations, whole: current.partitions.whole } : undefined;
-    return { text, isFault: failure !== undefined, share: broken };
+    return { text, share: broken };
   }
 
   get isShown(): boolean {
-    const [{ rules = [], topics = [] } = {}, { step }] = [this.asks.inventory.current, this.cluster];
-    const isIsolating = taskOf(this.cluster).kind === "isolate";
-    return (
-      rules.length > 0 && topics.length > 0 && (step === "load" || (step === "pod" && this.isChecking && isIsolating))
-    );
+    const inventory = this.asks.inventory.current;
+    const { cluster } = this;
+    if (!inventory?.topics.length || !followsRule(cluster, inventory)) return false;
+    return cluster.step === "load" || (cluster.step === "pod" && this.isChecking && taskOf(cluster).kind === "isolate");
   }
 
   get card(): unknown {
     const { inventory, compliance, mended } = this.asks;
-    if (!this.isShown || !inventory.current) return nothing;
+    const known = inventory.current;
+    if (!this.isShown || !known) return nothing;
     const compare = (): void => {
+      if (hasFixedRules(this.cluster, known)) this.host.change({ canary: membersOf(known.brokers, this.cluster) });
       this.compared = this.cluster.texts;
       this.go("pod");
     };
     const actions =
       this.isChecking && taskOf(this.cluster).kind === "isolate" ? { repair: mended, go: this.go, compare } : undefined;
-    return isolationCard(inventory.current, compliance, actions);
+    return isolationCard(compliance, actions);
   }
 
-  /** Says that the selection is not the loaded rule, so that no plan replaces it unnoticed. */
-  get note(): unknown {
-    const inventory = this.asks.inventory.current;
-    if (!inventory?.rules.length || inventory.topics.length === 0 || this.isChecking) return nothing;
-    const loaded = loadedSelection(inventory);
-    if (!loaded) {
-      return html`<p class="warned" role="note">
-        This page plans for one rule with an interval, so its plans do not keep the loaded rules. To repair them, run
-        podstripe isolate.
-      </p>`;
-    }
-    const restore = (): void => {
-      this.compared = undefined;
-      this.host.change(loaded);
-    };
-    return html`<p class="warned row" role="note">
-      ${followsRule(this.cluster, inventory) ? "Select other brokers or another interval to compare them with the loaded rule." : "This is a comparison: its plan replaces the loaded rule."}
-      <button class="button" @click=${restore}>Back to the loaded rule</button>
-    </p>`;
-  }
+  /** Ends a comparison, so that the loaded rule is checked again. */
+  readonly stopComparing = (): void => {
+    this.compared = undefined;
+  };
 }

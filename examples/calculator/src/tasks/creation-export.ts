@@ -9,6 +9,7 @@ import type { Consent } from "../my-cluster/consent.js";
 import { save } from "../sharing/saved.js";
 import type { Query } from "../workers/query.js";
 import { creationSummary } from "./creation-review.js";
+import { wordsOf } from "./task.js";
 
 const APPLY = `podstripe apply plan.json ${SERVER}`;
 const NO_COMMAND =
@@ -26,11 +27,12 @@ export class CreationExport {
   ) {}
 
   render(): TemplateResult {
-    const exports = this.query.current?.exports;
-    const allowed = exports && this.consent.allows(exports.verdict) ? exports : undefined;
+    const { exports, verdict } = this.query.current ?? {};
+    const allowed = verdict && this.consent.allows(verdict) && !this.host.isIncomplete ? exports : undefined;
+    const { cluster } = this.host.asked;
     return html`<section class="card export side" aria-labelledby="by-plan">
         <h2 id="by-plan">Export the plan</h2>
-        ${exports ? this.consent.render(exports.verdict) : nothing}
+        ${exports && verdict ? this.consent.render(verdict) : nothing}
         ${
           allowed
             ? html`<button class="button primary" @click=${() => save("plan.json", allowed.plan)}>
@@ -42,7 +44,11 @@ export class CreationExport {
         }
       </section>
       <div class="below">
-        ${creationSummary(this.query, this.host.asked.cluster)} ${allowed ? this.ways(allowed) : nothing}
+        ${allowed ? this.ways(allowed) : nothing}
+        <section class="plan" aria-labelledby="plan">
+          <h2 id="plan">${wordsOf(cluster).plan}</h2>
+          ${creationSummary(this.query, cluster)}
+        </section>
       </div>`;
   }
 

@@ -4,11 +4,11 @@ import { keyed } from "lit/directives/keyed.js";
 import { live } from "lit/directives/live.js";
 import type { Inventory } from "../analysis/inventory.js";
 import { numberField, optionalField, selectField, textField, textOf } from "../controls/fields.js";
-import { topicLabel, type Wrong } from "../controls/labels.js";
+import { fieldError } from "../controls/field-error.js";
+import { faultOf, topicLabel, type Wrong } from "../controls/labels.js";
 import { minIsrField } from "../controls/rule-fields.js";
 import type { Host } from "../mode.js";
 import { brokerIds } from "../my-cluster/broker-picker.js";
-import { ruleInWords } from "../my-cluster/isolation-card.js";
 import { planSummary } from "../my-cluster/plan-summary.js";
 import type { Queries } from "../my-cluster/queries.js";
 import { NEW_TOPIC, taskOf, type NewTopic, type Task } from "../state.js";
@@ -27,15 +27,16 @@ export function taskForm(host: Host, { created, mended }: Queries, inventory: In
   const change: Change = (part) => host.change({ task: { ...taskOf(host.asked.cluster), ...part } });
   const show = (topic: string): void => host.change({ topic });
   const missing = missingInput(task, inventory);
+  const wrong = missing ?? created.fault ?? mended.fault;
   const fields = {
-    create: () => [newTopics(task, change, show, created.fault), placer(task, change)],
-    grow: () => [growth(task, change, inventory), placer(task, change)],
+    create: () => [newTopics(task, change, show, wrong), placer(task, change, wrong)],
+    grow: () => [growth(task, change, inventory, wrong), placer(task, change, wrong)],
     drain: () => [
       html`<p class="faint">Select brokers in the picture. Kafka's internal topics move too.</p>`,
-      brokerIds(inventory.brokers, task.brokers, (brokers) => change({ brokers })),
+      brokerIds("Or enter broker ids", inventory.brokers, task.brokers, (brokers) => change({ brokers })),
     ],
     rebalance: () =>
-      optionalField("Most replicas to move", task.maxMoves, "no limit", (maxMoves) => change({ maxMoves })),
+      optionalField("Most replicas to move", task.maxMoves, "no limit", (maxMoves) => change({ maxMoves }), { wrong }),
     isolate: () => nothing,
   }[task.kind];
   const result = (): unknown => (createsPartitions(task) ? preview(created, cluster, show) : planSummary(host, mended));
@@ -43,7 +44,6 @@ export function taskForm(host: Host, { created, mended }: Queries, inventory: In
       <h2 id="task">${WORDS[task.kind].name}</h2>
       ${fields()}
       ${createsPartitions(task) || inventory.topics.length === 0 ? nothing : assumedMinIsr(host, inventory, mended.fault)}
-      <div class="faint">${ruleOf(inventory)}</div>
     </section>
     <section class="plan below ${mended.answer && !mended.current ? "pending" : ""}" aria-label="Preview">
       ${missing === undefined && !host.isIncomplete ? result() : nothing}
@@ -53,13 +53,8 @@ export function taskForm(host: Host, { created, mended }: Queries, inventory: In
 /** Renders the field for min ISR, unless every topic shows its own. */
 export function assumedMinIsr(host: Host, { listsTopics, topicsWithoutMinIsr }: Inventory, wrong?: Wrong): unknown {
   if (listsTopics && topicsWithoutMinIsr === 0) return nothing;
-  const label = "Min ISR of topics that do not show theirs (0 if unknown)";
-  return minIsrField(label, host.asked.cluster, (part) => host.change(part), wrong, 0);
-}
-
-function ruleOf(inventory: Inventory): unknown {
-  if (inventory.rules.length > 0) return inventory.rules.map((rule) => ruleInWords(rule, inventory));
-  return html`<p>No canary rule is loaded. If the cluster has one, add its settings or a snapshot in step 1.</p>`;
+  return html`<p class="faint">Some topics do not show their min ISR. Enter it, or 0 if it is unknown.</p>
+    ${minIsrField(host.asked.cluster, (part) => host.change(part), wrong, 0)}`;
 }
 
 function newTopics(
@@ -74,12 +69,12 @@ function newTopics(
       show((part.name ?? topic.name).trim());
     };
     const label = (words: string): string => topicLabel(words, at);
-    const options = (words: string) => ({ min: 1, fault: wrong?.label === label(words) ? wrong.message : undefined });
+    const options = { min: 1, wrong };
     return html`<div class="new-topic">
-      ${textField(label("Name"), topic.name, (name) => set({ name }), options("Name"))}
+      ${textField(label("Name"), topic.name, (name) => set({ name }), options)}
       <div class="knobs">
-        ${numberField(label("Partitions"), topic.partitions, (partitions) => set({ partitions }), options("Partitions"))}
-        ${numberField(label("Replication factor"), topic.replicationFactor, (replicationFactor) => set({ replicationFactor }), options("Replication factor"))}
+        ${numberField(label("Partitions"), topic.partitions, (partitions) => set({ partitions }), options)}
+        ${numberField(label("Replication factor"), topic.replicationFactor, (replicationFactor) => set({ replicationFactor }), options)}
       </div>
       <div class="field">
         <label for="configs-${at}">${label("Configs")}</label>
@@ -88,9 +83,12 @@ function newTopics(
           rows="2"
           spellcheck="false"
           placeholder="One per line, such as retention.ms=86400000"
+          aria-invalid=${wrong?.label === label("Configs")}
+          aria-describedby="configs-${at}-error"
           .value=${live(topic.configs)}
           @input=${(event: Event) => set({ configs: textOf(event) })}
         ></textarea>
+        ${fieldError(`configs-${at}-error`, faultOf(label("Configs"), wrong))}
       </div>
       ${
         topics.length > 1
@@ -111,25 +109,15 @@ function newTopics(
     <p><button class="button" ?disabled=${topics.length >= MOST_TOPICS} @click=${add}>Add a topic</button></p>`;
 }
 
-function growth({ topic, partitions }: Task, change: Change, { topics }: Inventory): TemplateResult {
+function growth({ topic, partitions }: Task, change: Change, { topics }: Inventory, wrong?: Wrong): TemplateResult {
   const suggestions = topics.filter((name) => name.includes(topic)).slice(0, MOST_SUGGESTIONS);
-  return html`<div class="field">
-      <label for="grown">Topic</label>
-      <input
-        id="grown"
-        list="topic-names"
-        autocomplete="off"
-        spellcheck="false"
-        .value=${live(topic)}
-        @input=${(event: Event) => change({ topic: textOf(event).trim() })}
-      />
-      <datalist id="topic-names">${suggestions.map((name) => html`<option value=${name}></option>`)}</datalist>
-    </div>
-    ${numberField("Partitions to add", partitions, (added) => change({ partitions: added }), { min: 1 })}`;
+  return html`${textField("Topic", topic, (name) => change({ topic: name.trim() }), { wrong, suggestions: "topic-names" })}
+    <datalist id="topic-names">${suggestions.map((name) => html`<option value=${name}></option>`)}</datalist>
+    ${numberField("Partitions to add", partitions, (added) => change({ partitions: added }), { min: 1, wrong })}`;
 }
 
 const PLACERS = Object.entries({ balance: "Balance: by the brokers' load", kafka: "Kafka's placer" });
 
-const placer = ({ balance, seed }: Task, change: Change): TemplateResult =>
+const placer = ({ balance, seed }: Task, change: Change, wrong?: Wrong): TemplateResult =>
   html`${selectField("Placer", balance ? "balance" : "kafka", PLACERS, (own) => change({ balance: own === "balance" }))}
-  ${textField("Seed (optional)", seed, (text) => change({ seed: text.trim() }))}`;
+  ${textField("Seed (optional)", seed, (text) => change({ seed: text.trim() }), { wrong })}`;

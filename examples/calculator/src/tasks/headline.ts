@@ -2,11 +2,11 @@
 import type { Share } from "podstripe";
 import { alreadyDown, type Outages } from "podstripe-elements/data";
 import type { Inventory } from "../analysis/inventory.js";
-import { count } from "../controls/words.js";
-import type { Headline } from "../mode.js";
+import { capitalized, count } from "../controls/words.js";
+import { faultHeadline, type Headline } from "../mode.js";
 import type { Queries } from "../my-cluster/queries.js";
 import { taskOf, type Cluster } from "../state.js";
-import { creationSentence, drainSentence, rebalanceSentence, replicasOn } from "./sentences.js";
+import { creationSentence } from "./sentences.js";
 import { missingInput } from "./task.js";
 
 export function todayAndAfter(pod: string, before: Share, after: Share | undefined, isEstimate = false): string {
@@ -19,7 +19,7 @@ export function todayAndAfter(pod: string, before: Share, after: Share | undefin
 /** Returns the headline for reviewing or exporting an isolation, unless it has no moves or the page simulates something else. */
 export function exposureHeadline(cluster: Cluster, { mended }: Queries, outages: Outages): Headline | undefined {
   const { step, broken, as } = cluster;
-  const exposed = mended.fault ? undefined : mended.answer?.moves?.costs.failures.exposed;
+  const exposed = mended.fault ? undefined : mended.answer?.moves?.exposed;
   const isAboutPlan = (step === "review" || step === "export") && broken.length === 0 && as !== "planned";
   if (!isAboutPlan || !exposed || mended.result?.question.texts !== cluster.texts) return undefined;
   const text =
@@ -30,21 +30,17 @@ export function exposureHeadline(cluster: Cluster, { mended }: Queries, outages:
 /** Returns the headline of any task but isolating. */
 export function taskHeadline(cluster: Cluster, inventory: Inventory, { created, effect }: Queries): Headline {
   const missing = missingInput(taskOf(cluster), inventory);
-  if (missing !== undefined) return { text: missing };
-  const fault = created.fault ?? effect.fault;
-  if (fault) return { text: fault.message, isFault: true };
+  if (missing && !missing.label) return { text: missing.message };
+  const fault = missing ?? created.fault ?? effect.fault;
+  if (fault) return { text: "", fault: faultHeadline(fault) };
   if (created.answer) {
-    const isRejected = created.answer.findings.some(({ severity }) => severity === "error");
-    if (isRejected) return { text: "This plan would be rejected. The findings say why.", isFault: true };
+    const isRejected = created.answer.verdict.checked.findings.some(
+      ({ code, severity }) => code && severity === "error",
+    );
+    if (isRejected) return { text: "", fault: "This plan would be rejected." };
     return { text: creationSentence(created.answer) };
   }
-  if (!effect.result) return { text: "Planning." };
-  const { question, answer } = effect.result;
-  if (!answer.summary && answer.hasErrors)
-    return { text: "No plan was generated. The findings say why.", isFault: true };
-  const { kind, brokers } = taskOf(question);
-  const text =
-    kind === "drain" ? drainSentence(brokers, answer) : rebalanceSentence(answer, inventory.rules.length > 0);
-  const isUnfinished = kind === "drain" && replicasOn(brokers, answer).after > 0;
-  return { text: text + (answer.hasErrors ? " It has errors." : ""), isFault: answer.hasErrors || isUnfinished };
+  // Only the verdict can say that there are no warnings, because it includes further checks.
+  const headline = effect.answer?.headline?.replace(/; no warnings$/, "");
+  return { text: headline ? `${capitalized(headline)}.` : "Planning." };
 }

@@ -2,42 +2,44 @@
 import { css, type CSSResult } from "lit";
 
 export const taskLayout: CSSResult = css`
-  .tasks > div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.4rem;
-  }
   .tasks button {
-    display: grid;
-    align-content: start;
-    padding: 0.3rem 0.6rem;
     border: 1px solid var(--line);
     border-radius: 6px;
     background: none;
     color: inherit;
     font: inherit;
-    font-size: 0.85rem;
-    text-align: start;
+    font-size: 0.9rem;
     cursor: pointer;
-  }
-  .tasks button[aria-current] {
-    border-color: var(--accent);
-    background: var(--tint);
-  }
-  .tasks.asking > div {
-    display: grid;
-    gap: 0.6rem;
-    grid-template-columns: repeat(auto-fit, minmax(min(15rem, 40vw), 1fr));
-  }
-  .tasks.asking button {
-    padding: 0.6rem 0.8rem;
-  }
-  .tasks.asking b {
-    color: var(--accent);
-    font-size: 1rem;
   }
   .tasks button:hover {
     border-color: var(--accent);
+  }
+  .tabs > div {
+    display: flex;
+    gap: 0.4rem;
+    padding: 0.5rem var(--gutter) 0;
+  }
+  .tabs button {
+    padding: 0.35rem 1rem;
+  }
+  .tabs button[aria-current] {
+    border-color: var(--accent);
+    background: var(--tint);
+  }
+  .asking > div {
+    display: grid;
+    gap: 0.5rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(11rem, 40vw), 1fr));
+  }
+  .asking button {
+    display: grid;
+    align-content: start;
+    padding: 0.5rem 0.8rem;
+    text-align: start;
+  }
+  .asking b {
+    color: var(--accent);
+    font-size: 1rem;
   }
   .task .knobs {
     column-gap: 0.8rem;
@@ -47,11 +49,8 @@ export const taskLayout: CSSResult = css`
   }
   .new-topic + .new-topic {
     margin-top: 0.6rem;
+    padding-top: 0.5rem;
     border-top: 1px solid var(--line);
-  }
-  .plan .figures {
-    max-width: 50rem;
-    margin-bottom: 0.5rem;
   }
   .ways-out {
     display: grid;
@@ -66,20 +65,18 @@ export const taskLayout: CSSResult = css`
     overflow: auto;
   }
   @media (max-width: 44rem) {
-    .steps .tasks > div {
-      flex-wrap: nowrap;
+    .tabs > div {
       gap: 0.2rem;
     }
-    .steps .tasks button {
-      align-content: center;
+    .tabs button {
+      flex: auto;
       padding: 0.25rem 1vw;
       font-size: min(0.8rem, 2.9vw);
       line-height: 1.15;
-      text-align: center;
     }
-    /* The steps beside it do the same. */
-    .steps > .primary {
-      display: none;
+    .asking button {
+      padding: 0.3rem 0.6rem;
+      font-size: 0.75rem;
     }
   }
 `;

@@ -1,18 +1,16 @@
-// Asks what the user wants to do with the loaded cluster.
+// Asks what the user wants to do. It comes before the steps, which depend on the answer.
 import { html, nothing, type TemplateResult } from "lit";
-import { TASKS, taskOf, type Cluster, type Task } from "../state.js";
+import { TASKS, type Task } from "../state.js";
 import { WORDS } from "./task.js";
 
-/** In the first step, each task has a card. In the second, they are a row of tabs above the form. */
-export function taskPicker(cluster: Cluster, choose: (kind: Task["kind"]) => void): TemplateResult {
-  const isAsking = cluster.step === "load";
-  const chosen = isAsking ? cluster.task?.kind : taskOf(cluster).kind;
+/** Until a task is chosen, each has a card with its purpose. Afterwards, they are a row of tabs. */
+export function taskPicker(chosen: Task["kind"] | undefined, choose: (kind: Task["kind"]) => void): TemplateResult {
   const button = (kind: Task["kind"]): TemplateResult =>
     html`<button aria-current=${kind === chosen ? "true" : nothing} @click=${() => choose(kind)}>
-      <b>${WORDS[kind].name}</b>${isAsking ? html` <span>${WORDS[kind].purpose}</span>` : nothing}
+      <b>${WORDS[kind].name}</b>${chosen ? nothing : html` <span>${WORDS[kind].purpose}</span>`}
     </button>`;
-  return html`<section class="tasks ${isAsking ? "asking side" : ""}" aria-label="Tasks">
-    ${isAsking ? html`<h2>What do you want to do?</h2>` : nothing}
+  return html`<section class="tasks ${chosen ? "tabs" : "asking"}" aria-label="Tasks">
+    ${chosen ? nothing : html`<h2>What do you want to do?</h2>`}
     <div>${TASKS.map(button)}</div>
   </section>`;
 }

@@ -1,7 +1,5 @@
-// The sentence that answers each task's question. It needs no DOM, so that the exported README can have it too.
+// Describes the loaded cluster and a placement on it, for which podstripe has no overview.
 import type { Created } from "../analysis/creation.js";
-import type { Effect } from "../analysis/effect.js";
-import type { Change } from "../analysis/failures.js";
 import type { Inventory } from "../analysis/inventory.js";
 import { count, counted } from "../controls/words.js";
 
@@ -33,31 +31,4 @@ export function creationSentence({ topics, load }: Created): string {
     startPartition > 0 ? ` It grows from ${count(startPartition)} to ${count(startPartition + added)}.` : "";
   const owner = topics.length > 1 ? counted(topics.length, "topic") : name;
   return `${owner}: ${what} on ${where}${topics.some(({ exposure }) => exposure) ? ruled : ""}.${total}`;
-}
-
-/** Returns the number of replicas on these brokers. */
-export function replicasOn(brokers: readonly number[], { load }: Effect): Change {
-  const rows = load.filter(({ broker }) => brokers.includes(broker));
-  const sum = (name: "replicasBefore" | "replicasAfter"): number => rows.reduce((total, row) => total + row[name], 0);
-  return { before: sum("replicasBefore"), after: sum("replicasAfter") };
-}
-
-export function drainSentence(brokers: readonly number[], effect: Effect): string {
-  const { before, after } = replicasOn(brokers, effect);
-  if (before === 0) return `The input shows no replica on ${named(brokers)}.`;
-  if (after > 0)
-    return `The plan does not empty ${named(brokers)}: ${count(after)} of ${counted(before, "replica")} stay.`;
-  if (effect.isPartial) {
-    return `The plan moves ${counted(before, "replica")} off ${named(brokers)}. Any that the input does not show stay.`;
-  }
-  const receivers = effect.load.filter((row) => row.replicasAfter > row.replicasBefore).length;
-  return `The plan empties ${named(brokers)}: ${counted(before, "replica moves", "replicas move")} to ${counted(receivers, "broker")}.`;
-}
-
-export function rebalanceSentence({ balance, summary }: Effect, hasPods: boolean): string {
-  if (!balance) return summary ? "The plan evens out the brokers." : "No moves are needed.";
-  const today = `Today, the fullest broker is ${balance.before.percentAboveMean}% above the mean${hasPods ? " of its pod" : ""}.`;
-  if (!summary) return `${today} There is no plan to improve that.`;
-  if (summary.replicasAdded === 0) return `${today} The plan only changes leaders.`;
-  return `${today} After ${counted(summary.replicasAdded, "move")}: ${balance.after.percentAboveMean}%.`;
 }

@@ -1,6 +1,6 @@
 // What the tasks are called, and what each needs before it can be planned.
 import type { Inventory } from "../analysis/inventory.js";
-import { topicLabel } from "../controls/labels.js";
+import { topicLabel, type Wrong } from "../controls/labels.js";
 import { taskOf, type Cluster, type Task } from "../state.js";
 
 interface Words {
@@ -36,24 +36,26 @@ export const wordsOf = (cluster: Cluster): Words => WORDS[taskOf(cluster).kind];
 
 export const createsPartitions = ({ kind }: Task): boolean => kind === "create" || kind === "grow";
 
-/** Returns what the user must still enter, or undefined if the task can be planned. podstripe checks the values. */
-export function missingInput(task: Task, { topics, listsTopics, planned }: Inventory): string | undefined {
+/** Returns what the user must still enter or correct, or undefined if the task can be planned. podstripe checks the values. */
+export function missingInput(task: Task, { topics, listsTopics, planned }: Inventory): Wrong | undefined {
   if (task.kind === "isolate" && (listsTopics || planned > 0)) return undefined;
   if (task.kind !== "create" && topics.length === 0) {
-    return listsTopics
-      ? "The cluster has no topics for this task."
-      : "This task needs the current topics. Add them in step 1.";
+    if (listsTopics) return { message: "The cluster has no topics for this task." };
+    return { message: "This task needs the current topics. Add them in step 1." };
   }
-  if (task.kind === "drain" && task.brokers.length === 0) return "Select the brokers to drain.";
-  if (task.kind === "grow" && !topics.includes(task.topic)) return "Choose one of the cluster's topics.";
-  if (task.kind === "grow" && task.partitions < 1) return "Partitions to add: enter at least 1.";
+  if (task.kind === "drain" && task.brokers.length === 0) return { message: "Select the brokers to drain." };
+  if (task.kind === "grow") {
+    if (task.topic === "") return { message: "Choose one of the cluster's topics." };
+    if (!topics.includes(task.topic)) return { label: "Topic", message: "The cluster has no such topic." };
+    if (task.partitions < 1) return { label: "Partitions to add", message: "Enter at least 1." };
+  }
   if (task.kind !== "create") return undefined;
-  if (task.newTopics.length === 0) return "Add a topic.";
+  if (task.newTopics.length === 0) return { message: "Add a topic." };
   for (const [at, { name, partitions, configs }] of task.newTopics.entries()) {
     const { fault } = configsOf(configs);
-    if (name.trim() === "") return `${topicLabel("Name", at)}: enter a name.`;
-    if (partitions < 1) return `${topicLabel("Partitions", at)}: enter at least 1.`;
-    if (fault !== undefined) return `${topicLabel("Configs", at)}: ${fault}.`;
+    if (name.trim() === "") return { label: topicLabel("Name", at), message: "Enter a name." };
+    if (partitions < 1) return { label: topicLabel("Partitions", at), message: "Enter at least 1." };
+    if (fault !== undefined) return { label: topicLabel("Configs", at), message: fault };
   }
   return undefined;
 }
@@ -64,8 +66,8 @@ export function configsOf(text: string): { configs: Map<string, string>; fault?:
   for (const [at, line] of text.split(/\r\n?|\n/).entries()) {
     if (/^\s*(#|$)/.test(line)) continue;
     const [, name, value = ""] = /^\s*([^\s=]+)\s*=(.*)$/.exec(line) ?? [];
-    if (name === undefined) return { configs, fault: `line ${at + 1} is not name=value` };
-    if (configs.has(name)) return { configs, fault: `${name} is given twice` };
+    if (name === undefined) return { configs, fault: `Line ${at + 1} is not name=value.` };
+    if (configs.has(name)) return { configs, fault: `${name} is given twice.` };
     configs.set(name, value.trim());
   }
   return { configs };

@@ -11,7 +11,7 @@ import { pinned } from "../analysis/pinned.js";
 import { mended } from "../analysis/plan.js";
 import { anew } from "../analysis/proposal.js";
 import { reached } from "../analysis/reached.js";
-import { outcome, recommended, recommendedAt } from "../analysis/recommendation.js";
+import { designedPod, outcome, recommended, recommendedAt } from "../analysis/recommendation.js";
 import { rolledOut } from "../analysis/rollout.js";
 import { drawn, stands } from "../analysis/stands.js";
 import { told, why } from "../analysis/told.js";
@@ -30,6 +30,7 @@ const ANSWERS = {
   drawn,
   judged,
   outcome,
+  designedPod,
   recommendedAt,
   recommended,
   created,
