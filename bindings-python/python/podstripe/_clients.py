@@ -47,6 +47,8 @@ class _ClientCalls:
         `client` is `"kafka-python"`, `"confluent-kafka"` or `"aiokafka"`, and `call` is `"create_topics"` or
         `"create_partitions"`. kafka-python also supports `"alter_partition_reassignments"`.
 
+        For a topics file, `"create_topics"` has only the new topics, and `"create_partitions"` only those that grow.
+
         >>> import podstripe
         >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
         >>> plan.to_client_call("kafka-python", "alter_partition_reassignments")
