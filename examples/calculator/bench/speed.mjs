@@ -152,7 +152,7 @@ test("from a changed interval to its figures: 60 brokers, 400 topics", async (co
 /** Runs in the page. Returns the milliseconds from an input to the frames with the new exposure and the whole plan. */
 async function timeToFigures(input, interval) {
   const { shadowRoot } = document.querySelector("placement-calculator");
-  const figures = () => shadowRoot.querySelector(".comparison").textContent;
+  const figures = () => shadowRoot.querySelector(".sentence").textContent;
   const [old, start] = [figures(), performance.now()];
   const drawn = async (isDone) => {
     while (!isDone()) await new Promise(requestAnimationFrame);
@@ -161,5 +161,5 @@ async function timeToFigures(input, interval) {
   };
   input.value = interval;
   input.dispatchEvent(new Event("input"));
-  return { exposure: await drawn(() => figures() !== old), plan: await drawn(() => !figures().includes("planning")) };
+  return { exposure: await drawn(() => figures() !== old), plan: await drawn(() => !figures().includes("about")) };
 }

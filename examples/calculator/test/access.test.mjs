@@ -28,6 +28,7 @@ for (const { name, state, scheme = "light", width = 1400, open = [], isRepetitio
   { name: "a broken pod, in the dark", state: { broken: [4, 5, 6] }, scheme: "dark" },
   { name: "pasted topics", state: { brokers: racked, text: data("kafka-4.4/describe.txt") } },
   { name: "a pasted text that is wrong", state: { text: '{\n"version":' } },
+  { name: "an error beside its field", state: { replicationFactor: 4 }, isRepetition: true },
   { name: "a hundred brokers", state: hundred(10_000), isRepetition: true },
   { name: "the builders", open: ["Generate brokers", "Choose the canary pod", "Edit brokers"] },
   { name: "the advanced settings", open: ["Advanced", "Show the steps"] },
@@ -40,7 +41,7 @@ for (const { name, state, scheme = "light", width = 1400, open = [], isRepetitio
   ...["light", "dark"].map((scheme) => ({
     name: `a recommendation, ${scheme}`,
     state: at("load", { texts: [stock({ brokers: 12, topics: 3 }, 5)], canary: null, interval: 10 }),
-    open: ["2. Canary pod"],
+    open: ["Isolate"],
     scheme,
     isRepetition: scheme === "dark",
   })),
@@ -68,7 +69,15 @@ for (const { name, state, scheme = "light", width = 1400, open = [], isRepetitio
   {
     name: "a review with everything open",
     state: at("review", healthy),
-    open: ["Changes by topic", "Generate a new assignment", "Show the steps"],
+    open: [
+      "Edit the rule",
+      "Topics and their diagrams",
+      "Changes by topic",
+      "Findings and other plans",
+      "Generate a new assignment",
+      "Blast radius and rollout",
+      "Show the steps",
+    ],
   },
 ]) {
   test(`axe finds nothing: ${name}`, repetitionIf(isRepetition), async () => {

@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 import {
   Site,
   data,
+  details,
   drop,
   hundred,
   inRepository,
@@ -125,7 +126,7 @@ test("steppers step, and an emptied field says so", async () => {
   assert.equal(await input.getAttribute("aria-invalid"), "false");
   assert.equal(await page.getByRole("alert").count(), 0);
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "and replication factor 7 needs 7");
+  await page.getByRole("alert").getByText("Too few brokers: only 3").waitFor();
   assert.equal(await page.getByRole("spinbutton", { name: "Replication factor" }).getAttribute("aria-invalid"), "true");
   assert.deepEqual(faults, []);
   await close();
@@ -136,7 +137,7 @@ test("a table row is edited, added and removed", async () => {
   await page.getByText("Edit brokers", { exact: true }).click();
   await page.getByLabel("pod of broker 6").fill("stable");
   await page.getByLabel("pod of broker 6").blur();
-  await says(page, "and replication factor 3 needs 3");
+  await page.locator(".reason").getByText("and replication factor 3 needs 3").waitFor();
   await page.getByRole("button", { name: "Add a broker" }).click();
   await page.getByLabel("pod of broker 7").fill("canary");
   await page.getByLabel("pod of broker 7").blur();
@@ -184,14 +185,17 @@ test("without HTTPS it copies too", async () => {
 test("what cannot be placed is said in podstripe's words, and the last picture stays", async () => {
   const { page, close } = await site.page();
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "replication factor 7 needs 7 for partition 0; lower the factor, or add brokers there");
+  await page
+    .locator(".reason")
+    .getByText("replication factor 7 needs 7 for partition 0; lower the factor, or add brokers there")
+    .waitFor();
   await page.locator("podstripe-matrix.old").waitFor();
   assert.ok(await page.getByRole("button", { name: "Copy plan" }).isDisabled());
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("3");
   await says(page, "2 of 20 partitions");
   await page.getByText("Advanced").click();
   await page.getByRole("textbox", { name: "Seed" }).fill("12x");
-  await says(page, 'Seed: expected a 64-bit integer, got "12x"');
+  await page.getByRole("alert").getByText('Expected a 64-bit integer, got "12x"').waitFor();
   await close();
 });
 
@@ -211,7 +215,7 @@ test("odd settings get a sentence each, and the page goes on", async () => {
     [{ brokers: Array.from({ length: 2000 }, (_, id) => ({ id, pod: id < 9 ? "canary" : "x" })) }, "affects 2 of 20"],
   ]) {
     const { page, faults, close } = await site.page(state);
-    await says(page, words);
+    await page.locator(".sentence, .stage > .reason").filter({ hasText: words }).waitFor();
     await page.getByRole("spinbutton", { name: "Partitions" }).fill("7");
     await settled(page);
     assert.deepEqual(faults, []);
@@ -229,6 +233,7 @@ test("long names do not widen the page, and the answer stays in sight", async ()
   for (const width of [320, 390, 1440]) {
     for (const state of clusters) {
       const { page, close } = await site.page(state, { viewport: { width, height: 844 } });
+      await details(page);
       await page.locator("podstripe-matrix canvas").waitFor();
       await settled(page);
       for (const words of ["Generate brokers", "Choose the canary pod", "Edit brokers"]) {
@@ -267,7 +272,7 @@ test("the address holds the state", async () => {
   await page.reload();
   await settled(page);
   await says(page, "A bad build on pod canary affects");
-  await page.getByText("In pod canary: broker 4").waitFor();
+  await page.getByText("on pod canary, with broker 4.").waitFor();
   assert.deepEqual(await shown(), cluster);
   await page.getByRole("button", { name: "Design a cluster" }).click();
   await says(page, "With brokers 4, 5 down, out of 24 partitions");

@@ -35,9 +35,9 @@ test("brokers are drained by keyboard, and every step shows the library's disk u
   assert.ok(await page.getByLabel("Paste the output").isHidden());
   await button(page, "broker 1").focus();
   for (const key of ["ArrowRight", "ArrowDown", "Tab", "Enter"]) await page.keyboard.press(key);
-  await says(page, "The plan empties broker 5:");
+  await says(page, "Plan to drain broker 5:");
   for (const key of ["End", "Space"]) await page.keyboard.press(key);
-  await says(page, "The plan empties brokers 5, 12:");
+  await says(page, "Plan to drain brokers 5, 12:");
   assert.equal(await page.getByLabel("Or enter broker ids").inputValue(), "5, 12");
   const { disks } = load(snapshot).drain({ brokerIds: [5, 12] });
   for (const name of ["Brokers", "Review", "Export", "Load"]) {
@@ -95,11 +95,12 @@ test("a cluster without topics gets topics and a pod", async () => {
     assert.ok(await button(page, action).isEnabled());
     await step(page, "Load");
   }
+  await button(page, "Remove the rule").click();
   await task(page, "Create topics");
   assert.deepEqual(await page.locator("cluster-map .added").allInnerTexts(), Array(9).fill("+4"));
   await page.getByLabel("Partitions", { exact: true }).fill("0");
   await settled(page);
-  await says(page, "Partitions: enter at least 1.");
+  await page.getByRole("alert").getByText("Enter at least 1.").waitFor();
   assert.equal(await page.locator("cluster-map .added").count(), 0);
   assert.deepEqual(faults, []);
   await close();

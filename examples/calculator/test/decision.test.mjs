@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { Site, copied, data, drop, saved, step, stock } from "./page.mjs";
-import { settled } from "./settled.mjs";
+import { Site, copied, data, details, drop, saved, step, stock } from "./page.mjs";
 
 let site;
 before(async () => {
@@ -21,23 +20,25 @@ async function reviewed(viewport = LAPTOP) {
   await drop(own.page, { "cluster.json": stock({ brokers: 60, topics: 400 }, 17) });
   await step(own.page, "Canary pod");
   await own.page.getByLabel("Or enter broker ids").fill("1-6");
-  await own.page.getByText("In pod canary: brokers 1, 2, 3, 4, 5, 6").waitFor();
+  await own.page.getByText("on pod canary, with brokers 1, 2, 3, 4, 5, 6.").waitFor();
   await step(own.page, "Review");
   return own;
 }
 
-test("V2: benefit and cost, with rack failure, need no scrolling on a laptop", async () => {
+test("V2: benefit, cost and risks need no scrolling on a laptop, and the rest is folded", async () => {
   const { page, close } = await reviewed();
   const { y, height } = await page.locator(".tradeoff").boundingBox();
   // The browser's own bars take about 100 pixels of the screen.
   assert.ok(y + height <= LAPTOP.height - 100, `${y + height}`);
-  assert.equal(await page.locator(".tradeoff").getByText("in the worst rack failure").count(), 1);
+  assert.deepEqual(await page.locator(".tradeoff h3").allInnerTexts(), ["Benefit", "Cost", "Risks"]);
+  assert.equal(await page.locator(".folded[open]").count(), 0);
   assert.deepEqual((await page.locator("cluster-map .canary .id").allInnerTexts()).sort(), [..."123456"]);
   await close();
 });
 
 test("V2: findings are shown whole, and name no flag of the command", async () => {
   const { page, close } = await site.page(six({ plan: { internalTopics: true } }), { viewport: LAPTOP });
+  await details(page);
   await page.locator(".report").getByText("exempt Kafka's internal topics if clients").first().waitFor();
   assert.doesNotMatch(await page.locator(".report").textContent(), /--[a-z]|exempt\.internal/);
   const clipped = await page
@@ -75,44 +76,15 @@ test("V2: progress covers none of the steps", async () => {
 
 test("V2: on a phone, the diagram has most of the width", async () => {
   const { page, close } = await reviewed({ width: 390, height: 844 });
+  await details(page);
   const { width } = await page.locator("podstripe-matrix canvas").first().boundingBox();
   assert.ok(width >= 240, `${width} pixels`);
   await close();
 });
 
-test("V3: the failures in Benefit and Cost are those of the blast radius table", async () => {
-  const { page, close } = await reviewed();
-  const table = async () => {
-    const rows = await page
-      .locator("answers-panel tbody tr")
-      .evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.innerText)));
-    const worst = (name, column) =>
-      Math.max(...rows.filter((row) => name.test(row[0])).map((row) => Number(row[column].replace(",", ""))));
-    return [worst(/canary/, 4), worst(/canary/, 3), worst(/zone/, 4), worst(/zone/, 3)];
-  };
-  const today = await table();
-  await page.getByRole("combobox", { name: "View" }).selectOption("after the plan");
-  await settled(page);
-  const planned = await table();
-  const facts = await page.locator(".tradeoff dd").allInnerTexts();
-  [
-    "go offline if the canary pod fails",
-    "fall below min ISR if the canary pod fails",
-    "go offline in the worst rack failure",
-    "fall below min ISR in the worst rack failure",
-  ].forEach((words, at) => {
-    const fact = facts.find((own) => own.endsWith(words))?.replaceAll(",", "");
-    assert.equal(fact, today[at] === planned[at] ? undefined : `${today[at]} → ${planned[at]} partitions ${words}`);
-  });
-  // 14 partitions have all replicas in the pod. Ten more have their third replica on the broker that is down.
-  assert.equal(today[0], 24);
-  await close();
-});
-
-test("without racks, the effect of a rack failure is unknown", async () => {
+test("without racks, the risks say so", async () => {
   const { page, close } = await site.page(six({ texts: [data("kafka-4.4/describe.txt")] }));
-  await page.locator(".cost").getByText("the effect of a rack failure is unknown").waitFor();
-  assert.equal(await page.getByText("worst rack failure").count(), 0);
+  assert.match(await page.locator(".risks").textContent(), /racks are unknown[^]*kafka-broker-api-versions/);
   await close();
 });
 
@@ -122,7 +94,7 @@ test("V3: Kafka's tool gets no throttle while a source broker is down", async ()
     await drop(page, { "cluster.json": stock({ brokers: 18, topics: 24 }, down) });
     await step(page, "Canary pod");
     await page.getByLabel("Or enter broker ids").fill("1-3");
-    await page.getByText("In pod canary: brokers 1, 2, 3").waitFor();
+    await page.getByText("on pod canary, with brokers 1, 2, 3.").waitFor();
     await step(page, "Export");
     const readme = strFromU8(unzipSync(await saved(page, "Download podstripe-plan.zip"))["README.txt"]);
     const throttled = readme.match(/^ +kafka-reassign.* --execute.*/gm).map((line) => line.includes("--throttle"));

@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import fc from "fast-check";
 import { strFromU8, unzipSync } from "fflate";
 import { PlacementError, load } from "podstripe";
-import { Site, saved, step, stock, task } from "./page.mjs";
+import { Site, ruleOn, saved, step, stock, task } from "./page.mjs";
 import { settled } from "./settled.mjs";
 import { repetitionIf } from "./tier.mjs";
 
@@ -15,10 +15,9 @@ before(async () => {
 after(() => site?.close());
 
 const SNAPSHOT = stock({ brokers: 9, topics: 2 }).replaceAll("payments.events.v1", "__consumer_offsets");
-const cluster = load(SNAPSHOT);
 const TASKS = ["Create topics", "Add partitions", "Isolate", "Drain", "Rebalance"];
 const IDS = "Or enter broker ids";
-const EXEMPT = "Topic names, or prefixes that end in *";
+const EXEMPT = "Exempt topic names, or prefixes that end in *";
 const THROTTLE = "Throttle (MB/s)";
 
 /** What is typed into each field. */
@@ -53,7 +52,8 @@ function valid(text, pattern) {
   return text;
 }
 
-function plannedFor(name, form) {
+function plannedFor(name, form, rule) {
+  const cluster = load(SNAPSHOT, rule);
   const number = (label) => Number(valid(form[label], /^[1-9]\d*$/));
   const ids = () =>
     valid(form[IDS], /^\d(, \d)*$/)
@@ -81,8 +81,8 @@ const isExporting = async (page) => (await steps(page).last().getAttribute("aria
 async function expectedOf(page) {
   const name = (await steps(page).nth(1).innerText()).slice("2. ".length);
   try {
-    const planned = plannedFor(name, await fieldsOf(page));
-    return planned.plan?.partitions.length === 0 ? null : `${cluster.savePlan(planned)}\n`;
+    const planned = plannedFor(name, await fieldsOf(page), await ruleOn(page, 9));
+    return planned.plan?.partitions.length === 0 ? null : `${load(SNAPSHOT).savePlan(planned)}\n`;
   } catch (fault) {
     if (fault instanceof Invalid || fault instanceof PlacementError) return null;
     throw fault;

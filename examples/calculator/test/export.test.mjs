@@ -1,12 +1,12 @@
 // Every plan that the page hands over equals the command's, byte for byte.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { Site, button, copied, data, drop, inRepository, saved, says, source, step, stock } from "./page.mjs";
+import { Site, button, copied, data, details, drop, inRepository, saved, says, source, step, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
 import { repetitionIf } from "./tier.mjs";
 
@@ -110,6 +110,7 @@ for (const [name, given] of Object.entries(SAMPLES)) {
     }
     for (const view of ["planned moves", "after the plan", "current assignment"]) {
       await step(page, "Review");
+      await details(page);
       await page.getByRole("combobox", { name: "View" }).selectOption(view);
       await step(page, "Export");
       if (given.needsConsent) await page.getByLabel("Export it despite the errors").check();
@@ -153,7 +154,7 @@ test("the exported commands use options that podstripe apply has", async () => {
     { plan: "", rollback: "" },
     [],
     { throttle: 1n, perBroker: 1 },
-    { verdict: { sentence: "", errors: [], warnings: [], notChecked: [] } },
+    { verdict: { sentence: "", errors: [], warnings: [], checked: { notChecked: [] } }, figures: [] },
   ).bytes();
   const commands = strFromU8(unzipSync(zip)["README.txt"]).match(/podstripe apply .*/g);
   const help = command("apply", "--help");
@@ -164,22 +165,21 @@ test("the costs, a new assignment and the rollout are the command's", async () =
   const { page, close, options } = await opened(SAMPLES["with sizes"]);
   await step(page, "Review");
   const plan = written("costed.json", command("isolate", ...options, "--reassignment-json"));
-  const { exposure, time, leaders } = JSON.parse(command("impact", plan, ...options, "--throttle", 1e6, "--json"));
-  const change = (name) => `${exposure.before[name]} → ${exposure.after[name]}`;
-  await page
-    .locator(".benefit")
-    .getByText(`${change("anyReplica")} of 10 partitions`)
-    .waitFor();
-  // W5: the partitions that go offline with the pod are shown as a cost.
-  assert.equal(change("allReplicas"), "1 → 3");
-  await page
-    .locator(".cost")
-    .getByText(`${change("allReplicas")} partitions go offline`)
-    .waitFor();
-  await page.locator(".cost").getByText(`at least ${time.seconds} s at 1 MB per second`).waitFor();
-  await page.locator(".cost").getByText(`${leaders.forcedChanges} must move`).waitFor();
+  const { overview } = JSON.parse(command("impact", plan, ...options, "--throttle", 1e6, "--json"));
+  const shownIn = (card) => page.locator(`${card} .facts > div`).allInnerTexts();
+  const lines = overview.lines.map(({ label, text }) => `${label}\n${text}`);
+  const benefit = lines.filter((line) => /^(exposure|isolation)\n/.test(line));
+  assert.equal(benefit.length, 2);
+  assert.deepEqual(await shownIn(".benefit"), benefit);
+  assert.deepEqual(
+    await shownIn(".cost"),
+    lines.filter((line) => !benefit.includes(line)),
+  );
+  // W5: the partitions that go offline with the pod are shown as a risk.
+  await page.locator(".risks .message").getByText("would then take 3 partitions offline instead of 1").waitFor();
   assert.match(await button(page, "broker 0").getAttribute("title"), /data 939 kB → 1.25 MB/);
 
+  await details(page);
   await button(page, "Generate a new assignment").click();
   const rule = withoutMinIsr(options);
   assert.equal(await copied(page, "Copy this plan"), command("generate", ...rule, "--seed", 42, "--reassignment-json"));
@@ -271,20 +271,10 @@ test("a cluster that satisfies the rule has nothing to export", async () => {
   const current = command("convert", plan, "--to", "state");
   const { page, close } = await opened({ ...six, files: { brokers: kafka("list-endpoints.txt"), current } });
   await step(page, "Export");
-  await page.getByText("No moves are needed: every partition satisfies the rule.").waitFor();
+  await page.getByText("No moves are needed.").waitFor();
   await says(page, "affects 3 of 9 partitions");
   assert.deepEqual(JSON.parse(await saved(page, "Save pods.json")), { canary: [3, 4, 5], stable: [0, 1, 2] });
   assert.match(String(await saved(page, "Save podstripe.toml")), /^canary-interval = 3$/m);
   assert.equal(await page.getByRole("button", { name: /Download|Copy plan/ }).count(), 0);
   await close();
-});
-
-test("minimum times are worded as the command words them", async () => {
-  const seconds = [0, 59, 60, 61, 3599, 3600, 3660, 86_399, 86_400, 90_000, 1_000_000];
-  const script =
-    "import sys; from podstripe.cli.reports.impact import timed; print(*[timed(int(s)) for s in sys.argv[1:]], sep='\\n')";
-  const expected = execFileSync(inRepository(".venv/bin/python"), ["-c", script, ...seconds.map(String)], {
-    encoding: "utf8",
-  });
-  assert.deepEqual(seconds.map((await source("controls/words")).timed), expected.trim().split("\n"));
 });

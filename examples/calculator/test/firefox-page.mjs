@@ -28,7 +28,8 @@ async function results() {
     until(words, () => all(selector).find(({ textContent }) => textContent.includes(words)));
   const sentence = async (words) => (await having(".sentence", words)).textContent.replaceAll(/\s+/g, " ").trim();
   const design = await sentence("affects");
-  for (const words of ["My cluster", "Try a sample", "Create topics"]) (await having("button", words)).click();
+  for (const words of ["My cluster", "Create topics", "Try a sample", "Next: topics"])
+    (await having("button", words)).click();
   const creation = await sentence("new-topic");
   const canvas = await until("the diagram", () =>
     all("podstripe-matrix")[0]?.shadowRoot.querySelector("canvas[width]"),

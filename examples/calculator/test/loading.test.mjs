@@ -94,7 +94,7 @@ for (const viewport of [
     assert.equal(await page.locator(".button.primary").count(), 1);
     assert.ok(await page.getByLabel("Seed").isHidden());
     await page.getByRole("spinbutton", { name: "Canary pod size" }).fill("2");
-    await says(page, "pod canary has 2 brokers, and replication factor 3 needs 3");
+    await page.locator(".reason").getByText("pod canary has 2 brokers, and replication factor 3 needs 3").waitFor();
     await settled(page);
     await close();
   });

@@ -27,6 +27,8 @@ export const source = async (name) => (await runnerImport(here(`../src/${name}.t
 
 const { fieldsOf } = await source("sharing/link");
 
+const { TASK } = await source("state");
+
 const { sample } = await source("my-cluster/sample");
 
 /** Returns the page's sample, a snapshot without pods. `down` is the id of a fenced broker. */
@@ -141,9 +143,24 @@ export const paste = (page, text) =>
 
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-/** Opens a step of My cluster mode, and waits for its results. */
+/** Opens a step of My cluster mode, and waits for its results. If no task is chosen yet, it chooses Isolate. */
 export async function step(page, name) {
-  await page.getByRole("list", { name: "Steps" }).getByRole("button", { name }).click();
+  const steps = page.getByRole("list", { name: "Steps" });
+  await steps.or(page.locator(".tasks.asking")).waitFor();
+  if ((await steps.count()) === 0) {
+    await page.locator("cluster-map").waitFor();
+    // The button would also open step 2, which selects the recommendation.
+    await page.locator("placement-calculator").evaluate((own, task) => own.change({ task }), TASK);
+  }
+  await steps.getByRole("button", { name }).click();
+  await settled(page);
+}
+
+/** Unfolds the details of Review. */
+export async function details(page) {
+  await settled(page);
+  const folded = page.locator(".folded:not([open]) > summary");
+  while ((await folded.count()) > 0) await folded.first().click();
   await settled(page);
 }
 
@@ -178,4 +195,18 @@ export async function drop(page, files) {
     return transfer;
   }, files);
   await page.dispatchEvent("placement-calculator", "drop", { dataTransfer });
+}
+
+/** Returns the rule on screen as options of `load`, for a cluster with the brokers 1 to `size`. */
+export async function ruleOn(page, size) {
+  const words = await page.getByRole("region", { name: "Canary rule" }).locator("p").last().innerText();
+  if (words.includes("rule: none")) return {};
+  const [, interval, ids = ""] = /interval (\d+) on pod canary, (?:with brokers? ([\d, ]+))?/.exec(words);
+  const names = /Exempt: (.*?)\.(?: |$)/.exec(words)?.[1].split(", ") ?? [];
+  const topics = names.filter((name) => name !== "Kafka's internal topics");
+  const podOf = (id) => (ids.split(", ").includes(String(id)) ? "canary" : "stable");
+  return {
+    pods: new Map(Array.from({ length: size }, (_, at) => [at + 1, podOf(at + 1)])),
+    canary: { pod: "canary", interval: Number(interval), exempt: { topics, internal: topics.length < names.length } },
+  };
 }

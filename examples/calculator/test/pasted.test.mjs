@@ -3,7 +3,20 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, selectOnly, step, unfold } from "./page.mjs";
+import {
+  Site,
+  data,
+  details,
+  drop,
+  fragmentOf,
+  inRepository,
+  paste,
+  pressed,
+  says,
+  selectOnly,
+  step,
+  unfold,
+} from "./page.mjs";
 import { settled } from "./settled.mjs";
 import { repetitionIf } from "./tier.mjs";
 
@@ -65,7 +78,10 @@ function inFull(said, expected) {
 
 /** All that the page says of a text alone, of whose brokers 4, 5 and 6 are canary. */
 async function shown(page, text) {
-  const state = { mode: "cluster", cluster: { texts: [text], canary: [4, 5, 6], step: "load" } };
+  const state = {
+    mode: "cluster",
+    cluster: { texts: [text], canary: [4, 5, 6], step: "load", task: { kind: "isolate" } },
+  };
   await page.evaluate((fragment) => (location.hash = fragment), fragmentOf(state));
   const entry = page.locator("paste-field li");
   await page.waitForFunction(
@@ -77,6 +93,7 @@ async function shown(page, text) {
   const said = { what: await entry.locator("b").innerText(), notes: await entry.locator(".faint").allTextContents() };
   if (await page.getByRole("button", { name: "3. Review" }).isDisabled()) return said;
   await step(page, "Review");
+  await details(page);
   const report = page.locator(".report");
   said.topic = await page.locator(".picture h2").innerText();
   said.sentence = await page.locator(".sentence").innerText();
@@ -109,11 +126,14 @@ async function shown(page, text) {
 async function carded(page, card) {
   await card.getByRole("heading", { name: "New assignment" }).waitFor();
   if ((await card.locator("p.fault").count()) > 0) return { fault: await card.locator("p.fault").innerText() };
-  const fact = async (name) =>
-    (await card.locator(`dt:text-is("${name}") + dd`).allInnerTexts())[0]?.match(/^[\d →]+/)[0].trim();
+  const [exposure] = await card.locator('dt:text-is("exposure") + dd').allInnerTexts();
   for (const consent of await card.getByLabel("Export it despite the errors").all()) await consent.check();
   return {
-    exposure: (await fact("exposure")) ?? null,
+    exposure:
+      exposure
+        ?.match(/reach (\d+) partitions? now, and (\d+)/)
+        .slice(1)
+        .join(" → ") ?? null,
     plan: await pressed(page, card.locator("copy-button").first()),
     rollback: await pressed(page, card.locator("copy-button").last()),
   };
@@ -184,11 +204,11 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   assert.equal(await page.locator("paste-field li").count(), 3);
   await step(page, "Canary pod");
   await page.getByRole("button", { name: "broker 0 in the canary pod" }).click();
-  await page.getByText(/^In pod canary: brokers [\d, ]+$/).waitFor();
+  await page.getByText(/on pod canary, with brokers [\d, ]+\./).waitFor();
   const ids = page.getByLabel("Or enter broker ids");
   await ids.fill("0, 2-3");
   await ids.press("Enter");
-  await page.getByText("In pod canary: brokers 0, 2, 3").waitFor();
+  await page.getByText("on pod canary, with brokers 0, 2, 3.").waitFor();
   await ids.fill("x");
   await ids.press("Enter");
   await page.getByRole("alert").getByText('"x" is not a broker id or a range').waitFor();
@@ -213,12 +233,13 @@ test("a snapshot is a cluster at once", async () => {
 test("sizes make bytes of what a plan copies", async () => {
   const { page, close } = await site.page();
   for (const [name, words] of [
-    ["describe.txt", /sizes unknown/],
-    ["log-dirs.txt", /partitions, [\d.]+ [kM]B/],
+    ["describe.txt", /replicas, of unknown size/],
+    ["log-dirs.txt", /replicas, [\d.]+ [kM]B/],
   ]) {
     await paste(page, data(`kafka-4.4/${name}`));
     await settled(page);
     await step(page, "Review");
+    await details(page);
     await page.getByRole("button", { name: "Generate a new assignment" }).click();
     await page.locator("proposal-card").getByText(words).waitFor();
   }
@@ -232,6 +253,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   await drop(page, { topics: data("kafka-4.4/describe.txt"), brokers: "0,1,2,3,4,5", plan: planOf([2, 0, 1]) });
   await selectOnly(page, 5);
   await step(page, "Review");
+  await details(page);
   const card = page.locator("proposal-card");
   await card.getByText("1 partition changes: 1 new replica.").waitFor();
   await card.getByLabel("Export it despite the errors").check();
@@ -253,6 +275,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   await paste(page, planOf([2, 0, 99]));
   await settled(page);
   await step(page, "Review");
+  await details(page);
   await card.getByText("The plan has errors, so it cannot be copied.").waitFor();
   await close();
 });
@@ -266,6 +289,7 @@ test("sets of brokers become pods", async () => {
   await paste(page, JSON.stringify({ brokerSets }));
   await settled(page);
   await step(page, "Review");
+  await details(page);
   await says(page, "affects 9 of 10");
   await page.getByRole("button", { name: "broker 4, pod canary" }).waitFor();
   await close();
@@ -290,6 +314,7 @@ test("thousands of topics and findings are a table and a few causes", async () =
   await drop(page, { "describe.txt": rows.join("\n") });
   await selectOnly(page, 3);
   await step(page, "Review");
+  await details(page);
   const topics = page.locator(".report .checked").last();
   await topics.getByText(/[\d,]{5,} findings\./).waitFor();
   assert.ok((await topics.locator(".findings > li").count()) < 10);

@@ -32,12 +32,12 @@ test("V1: typed ids apply without Enter, and the text stays as typed", async () 
   const { page, close } = await opened();
   const ids = page.getByLabel("Or enter broker ids");
   await ids.fill("6,2-3,1");
-  await page.getByText("In pod canary: brokers 1, 2, 3, 6").waitFor();
+  await page.getByText("on pod canary, with brokers 1, 2, 3, 6.").waitFor();
   await page.keyboard.type("2");
-  await page.getByText("In pod canary: brokers 2, 3, 6, 12").waitFor();
+  await page.getByText("on pod canary, with brokers 2, 3, 6, 12.").waitFor();
   assert.equal(await ids.inputValue(), "6,2-3,12");
   await button(page, "broker 4 in the canary pod").click();
-  await page.getByText("In pod canary: brokers 2, 3, 4, 6, 12").waitFor();
+  await page.getByText("on pod canary, with brokers 2, 3, 4, 6, 12.").waitFor();
   assert.equal(await ids.inputValue(), "2, 3, 4, 6, 12");
   await close();
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { audit, blastRadius, parse } from "podstripe";
-import { Site, data, fragmentOf, hundred, inRepository, racked, says } from "./page.mjs";
+import { Site, data, details, fragmentOf, hundred, inRepository, racked, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -60,6 +60,7 @@ test("pasted topics have the leader and the ISR of the text", async () => {
     ["3", "3,1,2,4", "3,1,2", "\tAdding Replicas: 4\tRemoving Replicas: 2"],
   ]);
   const { page, close } = await site.page({ brokers: racked, text });
+  await details(page);
   await page.locator("podstripe-matrix").waitFor();
   // Rows are brokers 4, 5, 6, 1, 2, 3.
   const leaders = [];
@@ -95,6 +96,7 @@ test("pasted topics have the leader and the ISR of the text", async () => {
 test("a partial listing has a column for each partition that it lists", async () => {
   const brokers = racked.map((broker) => ({ ...broker, id: broker.id - 1 }));
   const { page, close } = await site.page({ brokers, text: data("kafka-4.4/describe-under-min-isr.txt") });
+  await details(page);
   await page.locator("topic-table").getByRole("button", { name: "orders" }).click();
   await page.waitForFunction(() => {
     const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("podstripe-matrix");
@@ -108,6 +110,7 @@ test("a partial listing has a column for each partition that it lists", async ()
 test("nothing is said of an ISR that is not known", async () => {
   const partitions = [{ topic: "orders", partition: 0, replicas: [2, 1, 3] }];
   const { page, close } = await site.page({ brokers: racked, text: JSON.stringify({ version: 1, partitions }) });
+  await details(page);
   await page.locator("podstripe-matrix").waitFor();
   const { words, isLeader } = await cellOf(page, 4, 0);
   assert.ok(isLeader);
@@ -134,6 +137,7 @@ test("as many marks as podstripe counts", async () => {
       assert.ok(losesLeader <= (radius?.led.part ?? 0));
     };
     const pasted = await site.page({ brokers, broken, text });
+    await details(pasted.page);
     await pasted.page.locator("podstripe-matrix").waitFor();
     await count(pasted.page, parse(text, {}).topics);
     await pasted.close();

@@ -53,8 +53,8 @@ const inputs = (page) =>
 const point = (page, interval) => page.getByRole("button", { name: `Interval ${interval} exposes ` });
 const labelsOf = (page) => page.locator("choice-chart button").evaluateAll((all) => all.map((own) => own.ariaLabel));
 
-/** Asserts that the headline and the table have the figures of a choice. */
-async function shows(page, { before: today, after: planned }) {
+/** Asserts that the headline and the outcome have the figures of a choice. */
+async function shows(page, { before: today, after: planned, overview }) {
   await settled(page);
   const share = ({ partitions: { part, percent } }) => `${count(part)} (${percent}%)`;
   const { part, whole, percent } = today.partitions;
@@ -63,11 +63,10 @@ async function shows(page, { before: today, after: planned }) {
     `Today, a bad build on pod canary affects ${count(part)} of ${count(whole)} partitions (${percent}%). ` +
       `After the plan: ${share(planned)}.`,
   );
-  const [partitions, , offline] = await page
-    .locator(".comparison tbody tr")
-    .evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll("td")].map((own) => own.innerText)));
-  assert.deepEqual(partitions, [share(today), share(planned)]);
-  assert.deepEqual(offline, [count(today.offline), count(planned.offline)]);
+  assert.deepEqual(
+    await page.locator(".outcome dd").allInnerTexts(),
+    overview.lines.map(({ text }) => text),
+  );
 }
 
 for (const [name, snapshot, limit] of [
@@ -155,7 +154,7 @@ test("on a large cluster, the exposure is shown as an estimate until the plan is
   await page.getByRole("spinbutton", { name: "Canary interval" }).fill("23");
   const { part } = choice.after.partitions;
   await says(page, `After the plan: about ${part} (`);
-  assert.deepEqual(await page.locator(".comparison b").allInnerTexts(), [`about ${part}`, "planning", "planning"]);
+  await page.locator(".outcome .old").waitFor();
   await page.evaluate(() => globalThis.release());
   await shows(page, choice);
   await close();
@@ -212,7 +211,7 @@ test("a pod that does not work says why, and still shows today's figures", async
     await page.getByLabel("Or enter broker ids").fill(ids);
     await settled(page);
     assert.match(await page.locator(".outcome").innerText(), reason);
-    assert.match(await page.locator(".comparison tbody tr").first().innerText(), /\d+ \([\d.]+%\)\s+no plan/);
+    await says(page, /^\s*Today, a bad build on pod canary affects \d+ of 588/);
     assert.doesNotMatch(await page.locator(".sentence").innerText(), /After the plan/);
   }
   await close();
@@ -233,7 +232,8 @@ test("if nothing works, the page says what would help, and a higher limit select
   assert.deepEqual(await inputs(linked.page), await inputs(page));
   await linked.close();
   await limit.fill("101");
-  await page.getByRole("alert").getByText("No recommendation: Highest exposure (%)").waitFor();
+  await page.getByText("No recommendation: Highest exposure (%)").waitFor();
+  assert.equal(await limit.getAttribute("aria-invalid"), "true");
   await close();
 });
 

@@ -45,7 +45,8 @@ for (const [name, files] of Object.entries({
     await step(page, "Canary pod");
     await page.reload();
     await says(page, "The cluster is isolated.");
-    assert.match(await page.locator(".isolation").innerText(), /No moves are needed[^]*interval 19[^]*orders\.\*/);
+    assert.match(await page.locator(".isolation").innerText(), /No moves are needed/);
+    assert.match(await page.locator(".rule").innerText(), /^Loaded rule: interval 19[^]*orders\.\*/);
     assert.equal(await page.locator(".choice").count(), 0);
     await step(page, "Export");
     assert.match(await page.locator(".plan").innerText(), /No moves are needed/);
@@ -84,7 +85,7 @@ test("another pod is a comparison, which says that it replaces the rule", async 
   await settled(page);
   await page.locator(".choice[aria-pressed=false]").first().click();
   await step(page, "Export");
-  await page.getByText("its plan replaces the loaded rule").waitFor();
+  await page.getByText("This replaces the loaded rule").waitFor();
   await button(page, "Back to the loaded rule").click();
   await page.getByText("No moves are needed").waitFor();
   await close();
@@ -102,13 +103,17 @@ test("a rule without its pods proves nothing, and later pods replace the selecti
   await close();
 });
 
-test("rules that the page cannot plan for are checked, and named as lost in its plans", async () => {
+test("rules that the fields cannot express apply until they are replaced", async () => {
   const rules = [{ pod: "canary", ranges: [[0, 2]] }];
-  const { page, close } = await opened({ "cluster.json": load([isolated, settings["pods.json"]], { rules }).toJson() });
+  const cluster = load([isolated, settings["pods.json"]], { rules });
+  const { page, close } = await opened({ "cluster.json": cluster.toJson() });
   await says(page, "The cluster is not isolated.");
-  assert.equal(await button(page, "Export the repair").count(), 0);
-  await step(page, "Export");
-  await page.getByText("its plans do not keep the loaded rules").waitFor();
+  await button(page, "Export the repair").click();
+  await settled(page);
+  for (const consent of await page.getByLabel("Export it despite the errors").all()) await consent.check();
+  assert.deepEqual(JSON.parse(await copied(page, "Copy plan")), cluster.isolate().plan);
+  await button(page, "Replace the rules").click();
+  await page.getByText("This replaces the loaded rule").waitFor();
   await close();
 });
 

@@ -1,7 +1,7 @@
 // My cluster mode: merged inputs, outages, the table of topics, and reloading.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, button, copied, data, drop, paste, says, step, stock } from "./page.mjs";
+import { Site, button, copied, data, details, drop, paste, says, step, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -25,6 +25,7 @@ test("W2: a later kcat listing keeps min.insync.replicas, so no unsafe rollout i
   await paste(page, kafka("kcat.txt"));
   await settled(page);
   await step(page, "Review");
+  await details(page);
   await button(page, "Show the steps").click();
   await page.locator("rollout-panel").getByText("0 brokers in 0 steps").waitFor();
   // W6: the card shows the topics' own setting.
@@ -39,7 +40,7 @@ test("W2: a listing of reassignments keeps the other partitions, and the conflic
     .getByRole("note")
     .filter({ hasText: /input 3 contradicts.*orders-0/ })
     .waitFor();
-  await page.locator(".outages").getByText("2 being reassigned").waitFor();
+  await page.locator(".risks").getByText("2 being reassigned").waitFor();
   await close();
 });
 
@@ -85,12 +86,13 @@ test("W5: partitions that are already down are reported first, and never called 
   const sentence = await page.locator(".sentence").innerText();
   assert.match(sentence, /Already \d+ offline and \d+ under min ISR\.$/);
   assert.doesNotMatch(sentence, /unaffected/);
-  assert.equal(await page.getByRole("heading", { level: 2 }).first().innerText(), "Current outages");
   const offline = kafka("describe-brokers-down.txt").match(/Leader: none/g).length;
+  const below = /(\d+) under min ISR/.exec(sentence)[1];
   await page
-    .locator(".outages")
-    .getByText(`: ${offline} offline, ${/(\d+) under min ISR/.exec(sentence)[1]} under min ISR,`)
+    .locator(".risks .marked")
+    .getByText(`${offline} of 10 partitions are offline, ${below} more below`)
     .waitFor();
+  await details(page);
   const column = (await rows(page)).map(([, count]) => Number(count));
   assert.equal(
     column.reduce((sum, count) => sum + count),
@@ -105,13 +107,15 @@ test("W5: partitions that are already down are reported first, and never called 
 
 test("health that the input does not show is unknown", async () => {
   const { page, close } = await site.page(clusterOf([kafka("generate.txt")]));
-  await page.locator(".outages").getByText("The input does not show the health of 10 partitions.").waitFor();
+  await page.locator(".risks dd").getByText("not checked: needs topics with their ISR").waitFor();
+  await details(page);
   assert.deepEqual((await rows(page))[0].slice(1, 3), ["unknown", "unknown"]);
   await close();
 });
 
 test("the table of topics sorts, searches, and opens a diagram with its violations", async () => {
   const { page, faults, close } = await site.page(clusterOf(BASE));
+  await details(page);
   const orders = ["orders", "0", "0", "6", "6", "6", "6"];
   const payments = ["pay-ments.v1", "0", "0", "3", "3", "3", "4"];
   assert.deepEqual(await rows(page), [orders, payments]);
@@ -147,7 +151,7 @@ test("W6: unknown brokers and topics are named, not dropped", async () => {
     await page.getByLabel(label).fill(text);
     await page.getByLabel(label).press("Enter");
     await page.getByRole("alert").getByText(words).waitFor();
-    await page.getByText("In pod canary: brokers 3, 4, 5").waitFor();
+    await page.getByText("on pod canary, with brokers 3, 4, 5.").waitFor();
   }
   await close();
 });
@@ -217,6 +221,7 @@ test("the sequence works by keyboard alone", async () => {
 
 test("a min ISR that no input shows is unknown, as it is for the command", async () => {
   const { page, close } = await site.page(clusterOf([kafka("kcat.txt")], { minIsr: 0, step: "review" }));
+  await details(page);
   await button(page, "Show the steps").click();
   await page.locator("rollout-panel").getByText("min.insync.replicas of orders, pay-ments.v1 is unknown").waitFor();
   assert.match(await copied(page, "Copy card as Markdown"), /; min ISR unknown\n/);

@@ -1,7 +1,7 @@
 // The rollout panel.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, data, says } from "./page.mjs";
+import { Site, data, details, says } from "./page.mjs";
 
 let site;
 before(async () => {
@@ -14,6 +14,7 @@ const six = (interval) => ({ mode: "cluster", cluster: { interval, canary: [3, 4
 
 test("an empty canary is said to test nothing, wherever a plan is offered", async () => {
   const { page, close } = await site.page(six(30));
+  await details(page);
   const warning = "This canary tests nothing: with an interval of 30, none of 10 partitions is confined to pod canary.";
   await page.locator(".plan").getByRole("note").filter({ hasText: warning }).waitFor();
   await page.getByRole("button", { name: "Generate a new assignment" }).click();
@@ -25,6 +26,7 @@ test("an empty canary is said to test nothing, wherever a plan is offered", asyn
 
 test("a roll-out breaks the brokers of each step on the picture, and can be played", async () => {
   const { page, faults, close } = await site.page(six(3));
+  await details(page);
   const panel = page.locator("rollout-panel");
   const press = (name) => panel.getByRole("button", { name, exact: true }).click();
   await press("Show the steps");

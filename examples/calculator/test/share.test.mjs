@@ -2,7 +2,19 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, data, fragmentOf, hundred, inRepository, linked, pressed, racked, says, share } from "./page.mjs";
+import {
+  Site,
+  data,
+  details,
+  fragmentOf,
+  hundred,
+  inRepository,
+  linked,
+  pressed,
+  racked,
+  says,
+  share,
+} from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -264,6 +276,7 @@ test("no two buttons have the same name", async () => {
     { mode: "cluster", cluster: { texts: [data("kafka-4.4/describe.txt")], canary: [3, 4, 5] } },
   ]) {
     const { page, close } = await site.page(state);
+    await details(page);
     await share(page);
     await button(page, "Save card as PNG").and(page.locator(":enabled")).waitFor();
     await settled(page);

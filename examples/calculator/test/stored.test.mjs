@@ -6,7 +6,20 @@ import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { load } from "podstripe";
 import { runnerImport } from "vite";
-import { Site, button, copied, drop, inRepository, pressed, saved, says, source, step, unfold } from "./page.mjs";
+import {
+  Site,
+  button,
+  copied,
+  details,
+  drop,
+  inRepository,
+  pressed,
+  saved,
+  says,
+  source,
+  step,
+  unfold,
+} from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -18,16 +31,18 @@ after(() => site?.close());
 const { links } = JSON.parse(readFileSync(inRepository("tests/compat/stored-900cf7f/links.json"), "utf8"));
 const words = (text) => text.replaceAll(/[\s|]+/g, " ").trim();
 
-// The fixture records the wording of its release. These rules translate it, and keep every figure but one.
+// The fixture records the wording of its release. These rules translate it.
 const REWORDED = [
   [/reaches (.+) %\)\. (\d+) stay untouched/, "affects $1%). $2 are unaffected"],
   [" broken, of ", " down, out of "],
-  [/ a second$/, " per second"],
-  [/^those of (.+) are bumped/, "epoch bump for consumers of $1"],
-  [/^the canary pod has a replica of (\d+) (of .+) → (\d+)$/, "$1 → $3 $2 with a replica in the canary pod"],
-  [/^partitions that break it: (.+)/, "$1 partitions in violation"],
   // A link stores no plan, and the planner now also evens out the leaders of the partitions that it moves.
   ["5 preferred leaders", "7 preferred leaders"],
+];
+const FIGURES = [
+  [/copied (\d+) replicas of \d+ partitions, (\d\.\d)\d MB/, "copies $1 replicas, $2 MB"],
+  [/time at least (\d+) s at (\d+) MB/, "time at least $1 s at $2.0 MB/s"],
+  [/a replica of (\d+) of \d+ partitions → (\d+)/, "can reach $1 partitions now, and $2 afterwards"],
+  [/break it: (\d+) → (\d+)/, "$1 partitions have replicas in the wrong pod now, and $2 afterwards"],
 ];
 const reworded = (text) => text && REWORDED.reduce((result, [old, now]) => result.replace(old, now), text);
 
@@ -45,12 +60,14 @@ for (const { name, fragment, sentence, subject, plan, pinned, costs, podTable, a
     for (const text of [subject, reworded(plan), reworded(pinned)].filter(Boolean))
       await page.getByText(text).first().waitFor();
     if (costs) {
-      const facts = await texts(page.locator(".plan .facts > div"));
-      for (let at = 0; at < costs.length; at += 2) {
-        assert.ok(facts.includes(`${costs[at]} ${reworded(costs[at + 1])}`), `${costs[at + 1]}: ${facts.join("; ")}`);
-      }
+      // The figures are now worded by podstripe's overview.
+      const facts = (await texts(page.locator(".plan .facts > div"))).join("; ");
+      const stored = costs.join(" ");
+      for (const [old, now] of FIGURES)
+        assert.ok(facts.includes(old.exec(stored)[0].replace(old, now)), `${now}: ${facts}`);
     }
     if (podTable) {
+      await details(page);
       assert.deepEqual(await texts(page.locator("answers-panel table").first().locator("tr")), podTable.map(words));
     }
     if (assignment) assert.equal(await pressed(page, page.locator("copy-button#create")), assignment);

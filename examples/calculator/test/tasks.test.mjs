@@ -109,7 +109,7 @@ test("several topics are placed as a topics file is, and a mistake blocks the ex
   const { page, close, command } = await opened("Create topics");
   await button(page, "Add a topic").click();
   for (const [fields, words] of [
-    [{ "Configs (topic 2)": "a" }, "Configs (topic 2): line 1 is not name=value."],
+    [{ "Configs (topic 2)": "a" }, 'Correct the field "Configs (topic 2)".'],
     [{ "Configs (topic 2)": "a=1", "Name (topic 2)": "a b" }, "Name (topic 2)"],
     [{ "Name (topic 2)": "orders.events.v1" }, "This plan would be rejected."],
   ]) {
@@ -160,13 +160,13 @@ for (const [name, fields, words, headline, text] of [
     "Drain a broker",
     { "Or enter broker ids": 5 },
     ["drain", "--broker-list", 5, "--internal-topics"],
-    /^The plan empties broker 5: \d+ replicas move to \d brokers/,
+    /^Plan to drain broker 5: \d+ partitions change/,
   ],
   [
     "Rebalance",
     { "Most replicas to move": 9 },
     ["rebalance", "--max-moves", 9],
-    /^Today, .*% above .* After \d moves: /,
+    /^Plan to rebalance: \d+ partitions change/,
     STOCK,
   ],
 ]) {
@@ -175,8 +175,7 @@ for (const [name, fields, words, headline, text] of [
     await fill(page, fields);
     await step(page, "Review");
     assert.match(await page.locator(".sentence").innerText(), headline);
-    const changes = await page.locator(".benefit dd b").allInnerTexts();
-    assert.ok(changes.length > 0 && changes.every((change) => new Set(change.split(" → ")).size === 2), `${changes}`);
+    assert.match(await page.locator(".benefit").innerText(), / now, and [\d.]+%? afterwards/);
     await step(page, "Export");
     const { output, plan } = command(...words, "--rollback-json", "--fail-on", "never");
     const files = unzipSync(await saved(page, "Download podstripe-plan.zip"));
@@ -261,7 +260,7 @@ test("a topic is created by keyboard alone", async () => {
     await page.keyboard.press("Enter");
     await settled(page);
   };
-  for (const name of ["My cluster", "Try a sample", "Create topics"]) await press(name);
+  for (const name of ["My cluster", "Create topics", "Try a sample", "Next: topics"]) await press(name);
   await reach("Name");
   await page.keyboard.type("typed");
   for (const name of ["Next: review", "Next: export"]) await press(name);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { load } from "podstripe";
-import { Site, button, data, saved, says, step, stock, task } from "./page.mjs";
+import { Site, button, data, details, saved, says, step, stock, task } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -28,7 +28,7 @@ test("a drain moves the internal topics too, and its verdict is above the button
   assert.ok((await verdict.boundingBox()).y < (await button(page, DOWNLOAD).boundingBox()).y);
   const readme = await zipped(page, "README.txt");
   assert.ok(readme.startsWith(await verdict.innerText()), readme);
-  assert.match(readme, /^The plan empties broker 4: /m);
+  assert.match(readme, /^# drained: \d+ replicas on broker 4 now, and 0 afterwards$/m);
   await close();
 });
 
@@ -65,10 +65,11 @@ test("a drain that leaves replicas says so, and opens a topic that moves", async
     { kind: "drain", brokers: [4] },
     { plan: { partial: true } },
   );
-  await says(page, "The plan does not empty broker 4: 1 of ");
+  await page.locator(".benefit").getByText("on broker 4 now, and 1 afterwards").waitFor();
   await consent(page).check();
-  assert.match(await zipped(page, "README.txt"), /^The plan does not empty broker 4: 1 of /m);
+  assert.match(await zipped(page, "README.txt"), /^# drained: .* and 1 afterwards$/m);
   await step(page, "Review");
+  await details(page);
   assert.equal(await page.locator(".picture h2").innerText(), "orders.events.v1");
   await close();
 });
@@ -81,17 +82,18 @@ test("a listing that omits topics is never fine, isolated or emptied", async () 
   const texts = [head + orders, kafka("list-endpoints.txt"), kafka("log-dirs.txt"), ...settings];
   const { page, close } = await opened("", { kind: "isolate", brokers: [1] }, { texts, canary: [0, 1, 2] });
   assert.match(await page.locator(".verdict").innerText(), /^This plan has[^]*it looks filtered/);
+  await button(page, "Back to the loaded rule").click();
   await step(page, "Load");
   await says(page, "The input does not show whether the cluster is isolated.");
   await task(page, "Drain");
-  await says(page, "off broker 1. Any that the input does not show stay.");
+  assert.match(await page.locator(".risks").textContent(), /it looks filtered/);
   await close();
 });
 
 test("the verdict on draining a rack names the risk", async () => {
   const { page, close } = await opened(STOCK, { kind: "drain", brokers: [1, 4, 7] });
   const verdict = await page.locator(".verdict").innerText();
-  assert.match(verdict, /worst rack failure would take \d+ partitions below min ISR \(0 today\)/);
+  assert.match(verdict, /rack failure\s+afterwards, \d+ more partitions would reject writes/);
   await close();
 });
 
@@ -100,7 +102,7 @@ test("a move limit of 0 is rejected, and undo replaces the rejected text", async
   await step(page, "Limits");
   const limit = page.getByLabel("Most replicas to move");
   await limit.fill("0");
-  await page.getByText("Enter at least 1, or leave it empty for no limit.").waitFor();
+  await page.getByText("Enter at least 1, or leave it empty.").waitFor();
   for (const name of ["3. Review", "4. Export", "Next: review"]) assert.ok(await button(page, name).isDisabled(), name);
   await page.goBack();
   await settled(page);

@@ -4,7 +4,7 @@ import { membersOf } from "../cluster.js";
 import type { Host } from "../mode.js";
 import type { Cluster, Setting } from "../state.js";
 import type { Query } from "../workers/query.js";
-import { loadedSelection } from "./loaded-rule.js";
+import { loadedRule } from "./loaded-rule.js";
 
 export class DesignedRule {
   /** The design, and the pod that was selected for it on these inputs. Any other array in the state is the user's pod. */
@@ -24,25 +24,19 @@ export class DesignedRule {
     const { last } = this;
     if (last.canary !== cluster.canary || last.texts === cluster.texts) return this.query.clear();
 
-    let rule: Partial<Cluster>;
-    if (inventory.rules.length > 0) rule = loadedSelection(inventory) ?? { canary: null };
-    else if (last.texts === undefined && cluster.canary?.length) {
-      // The user selected this pod before the design was carried over.
-      last.canary = [];
-      return;
-    } else if (membersOf(inventory.brokers, { pod: cluster.pod, canary: null }).length > 0) rule = { canary: null };
-    else {
+    let rule = loadedRule(inventory);
+    // The user selected this pod before the design was carried over.
+    if (!rule && last.texts === undefined && cluster.canary?.length) return;
+    if (membersOf(inventory.brokers, { pod: cluster.pod, canary: null }).length > 0) rule ??= { canary: null };
+    if (!rule) {
       const podSize = membersOf(designed.brokers, { pod: designed.pod, canary: null }).length;
       this.query.ask({ cluster, podSize }, [cluster.texts, cluster.interval, podSize]);
       const choice = this.query.current;
       if (choice === undefined) return;
       rule = { canary: choice?.podBrokers ?? [], exempt: choice?.rule.exempt ?? cluster.exempt };
     }
-    last.texts = cluster.texts;
-    queueMicrotask(() => {
-      this.host.change(rule);
-      // A pod of the input is final.
-      last.canary = rule.canary ?? [];
-    });
+    // A pod of the input is final, because the state then has no array.
+    this.last = { design: designed, canary: rule.canary ?? [], texts: cluster.texts };
+    queueMicrotask(() => this.host.change(rule));
   }
 }

@@ -5,7 +5,7 @@ export const clusterLayout: CSSResult = css`
   .sequence,
   .workspace {
     display: grid;
-    gap: 0.7rem 1.2rem;
+    gap: 0.55rem 1.2rem;
     grid-template-columns: minmax(0, 1fr);
     align-items: start;
   }
@@ -45,15 +45,20 @@ export const clusterLayout: CSSResult = css`
     overflow-wrap: anywhere;
   }
   .rule {
-    padding: 0.15rem 0.8rem;
+    padding: 0.25rem 0.8rem;
     border-radius: 8px;
     background: var(--surface);
     overflow-wrap: anywhere;
   }
+  .rule p {
+    margin: 0.1rem 0;
+  }
   .rule .fields {
-    padding-top: 0.4rem;
     grid-template-columns: repeat(auto-fit, minmax(min(16rem, 40%), 1fr));
   }
+  .steps li,
+  .plan h3,
+  .title h2,
   .rule .check {
     margin: 0;
   }
@@ -75,9 +80,6 @@ export const clusterLayout: CSSResult = css`
     margin: 0;
     padding: 0;
     list-style: none;
-  }
-  .steps li {
-    margin: 0;
   }
   .steps li button {
     padding: 0.35rem clamp(0.35rem, 1.6vw, 1.1rem);
@@ -131,9 +133,6 @@ export const clusterLayout: CSSResult = css`
   }
   .title {
     justify-content: space-between;
-  }
-  .title h2 {
-    margin: 0;
   }
   .title .field {
     display: flex;
@@ -190,9 +189,6 @@ export const clusterLayout: CSSResult = css`
   }
   .plan .card {
     padding-block: 0.4rem;
-  }
-  .plan h3 {
-    margin: 0;
   }
   .benefit {
     border-top: 3px solid var(--good);

@@ -7,9 +7,15 @@ import { keyOf } from "./exemptions.js";
 type Selection = Pick<Cluster, "pod" | "interval" | "exempt" | "canary">;
 
 /** Returns the selection that equals the input's rule. The page can express only a single canary rule. */
-export function loadedSelection({ rules: [rule, other] }: Inventory): Selection | undefined {
+function loadedSelection({ rules: [rule, other] }: Inventory): Selection | undefined {
   if (!rule?.interval || other) return undefined;
   return { pod: rule.pod, interval: rule.interval, exempt: rule.exempt ?? EMPTY.exempt, canary: null };
+}
+
+/** Returns the change that puts the input's rules in force, or undefined if it has none. */
+export function loadedRule(inventory: Inventory): Partial<Selection> | undefined {
+  const [first] = inventory.rules;
+  return loadedSelection(inventory) ?? (first && { pod: first.pod, canary: null });
 }
 
 /** Returns whether the selection is the input's rule, on the input's pod. Other rules apply until brokers are selected. */

@@ -19,7 +19,7 @@ import { DesignedRule } from "./designed-rule.js";
 import { exportStep } from "./export-step.js";
 import { clusterLayout } from "./layout.js";
 import { loadStep } from "./load-step.js";
-import { loadedSelection, settingsKey } from "./loaded-rule.js";
+import { loadedRule, settingsKey } from "./loaded-rule.js";
 import { PodStep } from "./pod-step.js";
 import { Queries } from "./queries.js";
 import { ReviewStep } from "./review-step.js";
@@ -77,18 +77,17 @@ export class ClusterMode implements Mode {
     const texts = opened.flatMap((own) => own.texts);
     const known = this.asks.inventory.current;
     const hasSample = this.cluster.texts.some(isSample);
-    const { task } = this.cluster;
-    const cluster = hasSample ? { ...EMPTY, ...(task && { task: { ...task, brokers: [] } }) } : this.cluster;
+    const task = this.chosen && { ...taskOf(this.cluster), ...(hasSample && { brokers: [] }) };
+    const cluster = { ...(hasSample ? EMPTY : this.cluster), ...(task && { task }) };
     this.arrived = { texts, before: this.host.asked, settings: known && !hasSample ? settingsKey(known) : undefined };
     const plan = { ...cluster.plan, throttle: cluster.plan.throttle || THROTTLE };
     const fresh: Partial<Cluster> = cluster.texts.length === 0 ? { broken: [], canary: null, topic: "", plan } : {};
-    // A pod without brokers is that of a design, which awaits its cluster. One that was tried on a sample does so again.
     let { designed } = this.host;
-    if (cluster.texts.length === 0 && cluster.canary?.length === 0)
-      designed = { ...this.host.asked.design, interval: cluster.interval };
-    if (cluster.texts.length === 0 && designed) {
-      designed = { ...designed };
-      Object.assign(fresh, { canary: [], interval: designed.interval });
+    if (cluster.texts.length === 0) {
+      // A pod without brokers is that of a design, even after a reload. One that was tried on a sample gets new brokers.
+      if (cluster.canary?.length === 0) designed = { ...this.host.asked.design, interval: cluster.interval };
+      designed &&= { ...designed };
+      if (designed) Object.assign(fresh, { canary: [], interval: designed.interval });
     }
     this.host.become({
       mode: "cluster",
@@ -114,8 +113,8 @@ export class ClusterMode implements Mode {
     const refused = isUnknown ? arrived.texts.map(refusal).find(Boolean) : undefined;
     if (refused) queueMicrotask(() => this.host.become(arrived.before, refused));
     // New settings replace the selection. A link or a saved file keeps its own.
-    const loaded = settingsKey(inventory) !== arrived.settings && loadedSelection(inventory);
-    // Without them, the update lets a designed rule get its pod.
+    const loaded = settingsKey(inventory) !== arrived.settings && loadedRule(inventory);
+    // Otherwise, the update lets a designed rule get its pod.
     if (!refused) queueMicrotask(() => (loaded ? this.host.change(loaded) : this.host.requestUpdate()));
   }
 

@@ -12,7 +12,7 @@ import { EMPTY, taskOf, type Cluster } from "../state.js";
 import { named } from "../tasks/sentences.js";
 import { brokerIds } from "./broker-picker.js";
 import { exemptFields } from "./exempt-fields.js";
-import { hasFixedRules, loadedSelection, ruleSource } from "./loaded-rule.js";
+import { hasFixedRules, loadedRule, ruleSource } from "./loaded-rule.js";
 
 export class RuleBar {
   /** Whether the user has unfolded the fields. */
@@ -73,15 +73,16 @@ export class RuleBar {
   }
 
   private reset(inventory: Inventory): TemplateResult {
-    const { rules, brokers } = inventory;
-    const { pod } = this.host.asked.cluster;
-    const restore = (): void => {
-      this.restored();
-      this.change(loadedSelection(inventory) ?? { canary: null });
-    };
-    if (rules.length > 0) return html`<button class="plain" @click=${restore}>Back to the loaded rule</button>`;
+    const loaded = loadedRule(inventory);
+    if (loaded) {
+      const restore = (): void => {
+        this.restored();
+        this.change(loaded);
+      };
+      return html`<button class="plain" @click=${restore}>Back to the loaded rule</button>`;
+    }
     // A pod of the input has a rule unless the interval is 0.
-    const interval = brokers.some((broker) => broker.pod === pod) ? 0 : EMPTY.interval;
+    const interval = inventory.brokers.some(({ pod }) => pod === this.host.asked.cluster.pod) ? 0 : EMPTY.interval;
     const remove = (): void => this.change({ canary: null, interval, exempt: EMPTY.exempt });
     return html`<button class="plain" @click=${remove}>Remove the rule</button>`;
   }
