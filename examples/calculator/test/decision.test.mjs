@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { Site, copied, data, details, drop, saved, step, stock } from "./page.mjs";
+import { load } from "podstripe";
+import { Site, copied, data, details, drop, saved, source, step, stock } from "./page.mjs";
 
 let site;
 before(async () => {
@@ -80,6 +81,20 @@ test("V2: on a phone, the diagram has most of the width", async () => {
   const { width } = await page.locator("podstripe-matrix canvas").first().boundingBox();
   assert.ok(width >= 240, `${width} pixels`);
   await close();
+});
+
+test("a figure that gets worse is a cost, and is marked", async () => {
+  const { tradeoffOf } = await source("analysis/tradeoff");
+  const pods = { canary: [3, 4, 5], stable: [0, 1, 2] };
+  const cluster = load(SNAPSHOT, { pods, canary: { pod: "canary", interval: 3 } });
+  const { plan, rollback } = cluster.isolate();
+  const isolated = cluster.after(plan);
+  const { benefit, cost } = tradeoffOf(isolated.validate(rollback), isolated.impact(rollback));
+  assert.deepEqual(benefit, []);
+  assert.deepEqual(
+    cost.filter(({ severity }) => severity).map(({ label }) => label),
+    ["exposure", "isolation"],
+  );
 });
 
 test("without racks, the risks say so", async () => {

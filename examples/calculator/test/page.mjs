@@ -166,6 +166,7 @@ export async function details(page) {
 
 /** Chooses what to do with the loaded cluster. */
 export async function task(page, name) {
+  await page.locator("cluster-map").waitFor();
   await page.getByRole("region", { name: "Tasks" }).getByRole("button", { name }).click();
   await settled(page);
 }

@@ -57,6 +57,23 @@ for (const [name, files] of Object.entries({
   });
 }
 
+test("Isolate checks the loaded rule, even if it is chosen while the input is being parsed", async () => {
+  const { page, close } = await site.page({ mode: "cluster" });
+  await page.locator("placement-calculator").evaluate(
+    async (own, texts) => {
+      await own.take(texts);
+      own.change({ step: "pod" });
+    },
+    [isolated, ...Object.values(settings)],
+  );
+  await settled(page);
+  assert.equal(
+    await page.locator(".sentence").innerText(),
+    "The cluster is isolated. All 588 partitions follow its rule.",
+  );
+  await close();
+});
+
 test("after three topics are added, only their moves are offered", async () => {
   const names = ["new-a", "new-b", "new-c"];
   const topics = names.map((name) => ({ name, partitions: 20, replicationFactor: 3 }));

@@ -80,7 +80,13 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const { benefit, cost } = tradeoffOf(fewest, impact);
   const topics = changesOf(fewest.rollback, fewest.plan);
   const exposed = isIsolating ? exposureOf(subject, fewest.plan) : undefined;
-  const moves = { summary: fewest.summary, benefit: [...gainsOf(fewest), ...benefit], cost, topics, exposed };
+  const moves = {
+    summary: fewest.summary,
+    benefit: [...gainsOf(fewest, subject.canary.pod !== ""), ...benefit],
+    cost,
+    topics,
+    exposed,
+  };
   const saved = cluster.step === "pod" ? undefined : subject.model.savePlan(fewest);
   const warnings = outcome?.obstacles.map((words) => `this pod does not work: ${words}`);
   const further = { checks: [pick(impact)], moves: saved, warnings, setsRule: isIsolating };

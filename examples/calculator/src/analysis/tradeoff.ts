@@ -5,26 +5,24 @@ import { named } from "../tasks/sentences.js";
 
 export type Tradeoff = Record<"benefit" | "cost", OverviewLine[]>;
 
-/** The lines that report an improvement, unless they have a severity. */
-const BENEFITS = ["exposure", "isolation"];
+/** With a severity, these lines report a change for the worse. */
+const isBenefit = ({ label, severity }: OverviewLine): boolean =>
+  !severity && ["exposure", "isolation"].includes(label);
 
 /** `result` is that of the planner, or of validating a plan. Its lines with a severity are the verdict's risks. */
 export function tradeoffOf(result: Pick<Reassigned, "overview">, impact: Impact): Tradeoff {
-  const estimated = impact.overview.lines.filter(({ severity }) => !severity);
-  const others = result.overview.lines.filter(
-    ({ label, severity }) => !severity && !estimated.some((line) => line.label === label),
-  );
-  const lines = [...estimated, ...others];
-  const cost = lines.filter(({ label }) => !BENEFITS.includes(label));
   const hasLine = (name: string): boolean => impact.overview.lines.some(({ label }) => label === name);
+  const others = result.overview.lines.filter(({ label, severity }) => !severity && !hasLine(label));
+  const lines = [...impact.overview.lines, ...others];
+  const cost = lines.filter((line) => !isBenefit(line));
   if (hasLine("copies") && !hasLine("time")) {
     cost.push({ label: "time", text: `unknown without ${impact.bytes.fullLocal === null ? "sizes" : "a throttle"}` });
   }
-  return { benefit: lines.filter(({ label }) => BENEFITS.includes(label)), cost };
+  return { benefit: lines.filter(isBenefit), cost };
 }
 
 /** Returns what a drain or a rebalance achieves. The overview has no lines for that. */
-export function gainsOf({ goal, brokers, progress = [] }: Reassigned): OverviewLine[] {
+export function gainsOf({ goal, brokers, progress = [] }: Reassigned, hasPods: boolean): OverviewLine[] {
   const lines: OverviewLine[] = [];
   const add = (label: string, before: number, after: number, now: string, unit = ""): void => {
     if (after < before) lines.push({ label, text: `${now} now, and ${count(after)}${unit} afterwards` });
@@ -38,7 +36,7 @@ export function gainsOf({ goal, brokers, progress = [] }: Reassigned): OverviewL
   const first = progress[0];
   const last = progress.at(-1);
   if (!first || !last) return lines;
-  const fullest = `the fullest broker is ${first.percentAboveMean}% above the mean`;
+  const fullest = `the fullest broker is ${first.percentAboveMean}% above the mean${hasPods ? " of its pod" : ""}`;
   add("balance", first.percentAboveMeanNumber, last.percentAboveMeanNumber, fullest, "%");
   const surplus = `${counted(first.surplusReplicas, "replica")} beyond an even share of their topic`;
   add("spread", first.surplusReplicas, last.surplusReplicas, surplus);

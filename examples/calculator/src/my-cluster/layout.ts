@@ -12,7 +12,7 @@ export const clusterLayout: CSSResult = css`
   .sequence {
     padding: 0.5rem var(--gutter) 1.5rem;
   }
-  :is(div.side, div.below) > * + * {
+  :is(div.side, div.below, .inputs) > * + * {
     margin-top: 0.7rem;
   }
   /* The form comes first. The picture is beside it, and the details are below the picture. */
@@ -20,20 +20,17 @@ export const clusterLayout: CSSResult = css`
     order: 1;
   }
   @media (min-width: 60rem) {
-    .loaded:not(.at-review) {
+    :is(.at-pod, .at-export) {
       grid-template: "side map" auto "side below" 1fr / 26rem minmax(0, 1fr);
     }
-    .loaded:not(.at-review) > cluster-map {
+    :is(.at-pod, .at-export) > cluster-map {
       grid-area: map;
     }
-    .loaded > .side {
+    .workspace > .side {
       grid-area: side;
     }
-    .loaded > .below {
+    .workspace > .below {
       grid-area: below;
-    }
-    .loaded.at-load .halves {
-      grid-template-columns: minmax(0, 1fr);
     }
   }
   .loader,
@@ -171,8 +168,8 @@ export const clusterLayout: CSSResult = css`
     border-color: var(--broken);
   }
   .plan > :is(h2, .lead) {
-    display: inline;
-    margin-right: 0.5rem;
+    display: inline-block;
+    margin: 0 0.5rem 0 0;
   }
   .tradeoff {
     display: grid;
@@ -214,6 +211,9 @@ export const clusterLayout: CSSResult = css`
     padding: 0.1rem 0.8rem;
     border-left: 4px solid var(--good);
     background: var(--surface);
+  }
+  .verdict .facts > div {
+    display: block;
   }
   .verdict:has(.warning, .marked, .unmet) {
     border-color: var(--warning);

@@ -99,7 +99,8 @@ export class ClusterMode implements Mode {
 
   ask(): void {
     this.asks.ask(this.cluster, this.rule.isChecking);
-    if (this.isIsolating) {
+    // New input may still replace the selection with its own rule.
+    if (this.isIsolating && !this.arrived) {
       this.rule.keepComparison();
       this.pod.preselect();
     }
@@ -191,7 +192,7 @@ export class ClusterMode implements Mode {
     return html`<div class="sequence">
       ${this.chosen ? this.steps(step, isFilled) : taskPicker(undefined, this.choose)}
       ${inventory ? this.bar.render(inventory, isRuleForm, wrong) : nothing} ${this.warnings}
-      <div class="workspace at-${step} ${inventory ? "loaded" : ""}">
+      <div class="workspace at-${step}">
         ${step === "review" && inventory ? this.review.render(inventory, map) : [this.step(step, isFilled), map]}
       </div>
     </div>`;
@@ -246,7 +247,7 @@ export class ClusterMode implements Mode {
     const inventory = asks.inventory.answer;
     if (step === "load" || !inventory) {
       const notes = this.skipped?.texts === cluster.texts ? this.skipped.notes : [];
-      return html`<div class="side">
+      return html`<div class="inputs">
         ${this.rule.card} ${notes.map((note) => html`<p class="faint" role="note">${note}</p>`)}
         ${loadStep(host, asks.inventory)}
       </div>`;

@@ -30,7 +30,7 @@ export function creationDiagram({ result, isStale, fault }: Query<"created">, cl
 
 export const preview = (query: Query<"created">, cluster: Cluster, show: Show): TemplateResult =>
   query.fault
-    ? html`<p class="fault">No plan: ${query.fault.message}</p>`
+    ? html`<p>No plan: ${query.fault.message}</p>`
     : html`${query.answer ? risksCard(query.answer.verdict) : nothing} ${creationDiagram(query, cluster, show)}`;
 
 /** Export shows the verdict in place of the risks. */
@@ -68,5 +68,5 @@ function lineOf({
     exposure ? counted(exposure.confined.part, "new canary", "new canaries") : "no rule",
   ];
   if (configs > 0) parts.push(counted(configs, "config"));
-  return { label: name, text: parts.join(", ") };
+  return { label: "topic", text: `${name}: ${parts.join(", ")}` };
 }
