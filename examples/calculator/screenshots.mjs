@@ -13,11 +13,6 @@ const cluster = (fields) => ({ mode: "cluster", cluster: fields });
 const wide = (height) => ({ width: 1400, height });
 const phone = { width: 390, height: 844 };
 const wrong = '{"version":1,"partitions":[\n {"topic":"orders" "partition":0,"replicas":[1,2,3]}\n]}';
-const outage = cluster({
-  texts: kafka("describe-brokers-down.txt", "list-endpoints-fenced.txt"),
-  canary: [0, 1, 2],
-  interval: 3,
-});
 
 /** Returns the files of a second visit: an isolated cluster in which Kafka has since placed three topics. */
 function drifted() {
@@ -36,7 +31,7 @@ const shots = [
   { name: "light" },
   { name: "dark", colorScheme: "dark" },
   { name: "phone", viewport: phone },
-  { name: "phone-dark", viewport: phone, colorScheme: "dark", state: outage },
+  { name: "phone-dark", viewport: phone, colorScheme: "dark", files: drifted(), chosen: "Create topics" },
   { name: "broken-pod", state: { brokers: racked, broken: [4, 5, 6], interval: 5, pinned: { interval: 10 } } },
   { name: "hundred", state: { ...hundred(10_000), topic: "clicks" } },
   {
@@ -44,10 +39,10 @@ const shots = [
     viewport: wide(1240),
     state: cluster({ texts: [...kafka("describe.txt", "list-endpoints.txt"), wrong], step: "load" }),
   },
-  { name: "create", files: drifted(), chosen: "Create topics", viewport: wide(1040) },
+  { name: "create", files: drifted(), chosen: "Create topics", viewport: wide(1140) },
   { name: "pod", viewport: wide(1140), files: large },
-  { name: "repair", viewport: wide(640), files: drifted() },
-  { name: "review", viewport: wide(1100), files: large, at: "Review" },
+  { name: "repair", viewport: wide(900), files: drifted() },
+  { name: "review", viewport: wide(1240), files: large, at: "Review" },
   { name: "export", state: cluster({ plan: { throttle: "50000000", perBroker: 5 } }), files: large, at: "Export" },
 ];
 
