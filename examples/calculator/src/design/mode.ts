@@ -111,7 +111,7 @@ export class DesignMode implements Mode {
         <topic-panel .setting=${design} .wrong=${wrong}></topic-panel>
         ${definitions}
       </section>
-      <section class="answers ${faded}" aria-label="Results">${this.results}</section>
+      <section class="answers" aria-label="Results">${this.results(faded)}</section>
       <section class="more" aria-label="Details">
         <first-steps .setting=${design}></first-steps>
         ${this.preflight} ${this.placed.answer ? this.rollout.render(design.broken) : nothing}
@@ -219,7 +219,7 @@ export class DesignMode implements Mode {
     return { matrix, card: cardOf({ ...setting, name, judged: setting, minIsr, sentence: this.said }) };
   }
 
-  private get results(): TemplateResult {
+  private results(faded: string): TemplateResult {
     const { host, shownSetting: setting } = this;
     const placed = host.isIncomplete ? undefined : this.placed.current;
     const reached = this.placed.fault ? undefined : this.reached.answer;
@@ -247,7 +247,7 @@ export class DesignMode implements Mode {
                 </div>`
         }
       </div>
-      <answers-panel .reach=${reached} .fault=${this.reached.fault?.message ?? ""}></answers-panel>
+      <answers-panel class=${faded} .reach=${reached} .fault=${this.reached.fault?.message ?? ""}></answers-panel>
     `;
   }
 }
