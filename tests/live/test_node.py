@@ -131,7 +131,7 @@ def test_create_follows_the_published_rule_and_reports_each_topic(shell, client)
 
     wanted = [
         topic("a", **{"retention.ms": 5000}),
-        topic("bad", **{"retention.ms": "soon"}),
+        topic("bad", **{"retention.ms": -5}),
         topic("other"),
         topic("b"),
     ]

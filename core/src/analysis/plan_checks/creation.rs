@@ -10,7 +10,11 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{change::Known, outcome::Review};
+use super::{
+    change::Known,
+    config_values::{intended_name, malformed_value},
+    outcome::Review,
+};
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, NotChecked, Severity, Topics, known_min_isr, located,
@@ -123,6 +127,13 @@ pub(super) fn check_creations<'c>(
                 format!("its name collides with {other} in this plan, so Kafka may reject the later one");
             review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
         }
+        for (name, _) in &creation.details.configs {
+            if let Some(intended) = intended_name(name) {
+                let what =
+                    format!("Kafka has no topic config {name}, and rejects it; did you mean {intended}?");
+                review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
+            }
+        }
         if records(creation) > MAX_REQUEST_RECORDS {
             let what = format!(
                 "Kafka rejects a request for more than {MAX_REQUEST_RECORDS} partitions and configs; use apply, which sends several"
@@ -228,6 +239,10 @@ fn rejection(
     if first.partition == 0 && own_min_isr(creation) == Some(None) {
         return reject(format!("{MIN_ISR} must be an integer of at least 1"));
     }
+    let mut configs = creation.details.configs.iter().filter(|_| first.partition == 0);
+    if let Some(what) = configs.find_map(|(name, value)| malformed_value(name, value)) {
+        return reject(what);
+    }
     if first.partition > 0 && cluster.uses_zookeeper() {
         if existing.is_some_and(|topic| topic.partitions.iter().any(PartitionState::is_moving)) {
             return reject("in ZooKeeper mode a topic cannot grow while it is being reassigned".into());
@@ -316,9 +331,12 @@ fn collisions<'a>(
         alike.push(name);
     }
     let lengths: BTreeSet<usize> = by_key.keys().map(String::len).collect();
-    for topic in current.iter().flat_map(|state| &state.topics).filter(|it| lengths.contains(&it.name.len()))
-    {
-        let alike = by_key.get(&topic.name.replace('.', "_")).into_iter().flatten();
+    let existing = current.filter(|_| !by_key.is_empty()).map_or(&[][..], |state| &state.topics);
+    let mut key = String::new();
+    for topic in existing.iter().filter(|it| lengths.contains(&it.name.len())) {
+        key.clear();
+        key.extend(topic.name.chars().map(|letter| if letter == '.' { '_' } else { letter }));
+        let alike = by_key.get(&key).into_iter().flatten();
         found.extend(alike.map(|name| (*name, Collision { other: &topic.name, exists: true })));
     }
     found

@@ -1,6 +1,7 @@
 //! Checks a reassignment plan before it runs, and compares assignments.
 
 pub(super) mod change;
+mod config_values;
 pub(super) mod creation;
 pub(super) mod diff;
 pub(super) mod directory_moves;
