@@ -67,6 +67,7 @@ impl PartitionState {
     /// Returns the target replicas: the current ones, except those being removed.
     #[must_use]
     #[inline]
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub fn target(&self) -> Cow<'_, [BrokerId]> {
         if self.removing.is_empty() {
             return Cow::Borrowed(&self.replicas);

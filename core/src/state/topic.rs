@@ -192,8 +192,12 @@ impl ClusterState {
             plan.entries.iter().map(|entry| (entry.key(), entry)).collect();
         let mut changed = self.clone();
         for topic in &mut changed.topics {
+            let name = topic.name.as_str();
+            let own: Vec<&PlanEntry> =
+                planned.range((name, i32::MIN)..=(name, i32::MAX)).map(|(_, it)| *it).collect();
             for partition in &mut topic.partitions {
-                if let Some(entry) = planned.get(&(topic.name.as_str(), partition.partition)) {
+                let found = own.binary_search_by_key(&partition.partition, |entry| entry.partition);
+                if let Some(entry) = found.ok().and_then(|at| own.get(at)) {
                     *partition = change(partition, entry);
                 }
             }

@@ -142,6 +142,7 @@ pub(crate) struct Held {
 
 impl Tally {
     /// Counts a partition of which the set has a replica. What is broken already is none of the set's doing.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn add(&mut self, now: &Condition, held: Held) {
         let then = now.without(held.in_sync);
         let loses = held.in_sync > 0;

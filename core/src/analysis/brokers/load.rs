@@ -123,6 +123,7 @@ impl BrokerIndex {
     /// Returns the index of `id`, or `None` if it is absent.
     #[inline]
     #[must_use]
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub fn place(&self, id: BrokerId) -> Option<usize> {
         if self.table.is_empty() {
             return self.ids.binary_search(&id).ok();

@@ -140,6 +140,7 @@ impl Walk<'_> {
         Ok(())
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn partition(&mut self, of: &OfTopic<'_>, place: usize, partition: &PartitionState) -> Result<(), Error> {
         let judge = self.input.judge;
         let settled = partition.settled();

@@ -98,6 +98,7 @@ impl Reassignment {
 
     /// Returns the final state for the given ISR, or `None` if the reassignment cannot complete yet.
     #[must_use]
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub fn completed(&self, isr: &[BrokerId], version: KafkaVersion) -> Option<Completed> {
         if !self.is_in_flight() {
             return None;

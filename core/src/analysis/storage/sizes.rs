@@ -48,10 +48,10 @@ impl<'s> TopicSizes<'s> {
     #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn partition(self, now: &PartitionState) -> Option<u64> {
         let logs = current_logs(self.logs, now.partition).map(|log| (self.all.broker_of(log), log));
-        let mut complete = logs.filter(|(broker, log)| !is_behind(now, *broker, Some(log)));
+        let complete = logs.filter(|(broker, log)| !is_behind(now, *broker, Some(log)));
         let leader = leader_of(now, &now.settled());
-        let largest = complete.clone().map(|(_, log)| log.size).max();
-        let size = complete.find(|(broker, _)| Some(*broker) == leader).map(|(_, log)| log.size).or(largest);
+        let of_leader = complete.clone().find(|(broker, _)| Some(*broker) == leader).map(|(_, log)| log.size);
+        let size = of_leader.or_else(|| complete.map(|(_, log)| log.size).max());
         size.map(i64::unsigned_abs)
     }
 

@@ -301,7 +301,8 @@ impl<'a> Balancer<'a> {
                 self.pairs.extend(candidates.clone().skip(position + 1).map(|high| (*low, *high, at)));
             }
         }
-        self.pairs.sort_unstable();
+        // The partitions are in order already, and a stable sort keeps that. It is also the faster one in WebAssembly.
+        self.pairs.sort_by_key(|(low, high, _)| (*low, *high));
     }
 
     /// Follows chains of handovers until none is left. Returns whether there was one.

@@ -39,6 +39,7 @@ struct Rack {
 
 impl Board {
     /// Returns the band of each rack, by its number, for the brokers of one pod.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn bands(&self, pod: &BTreeSet<Index>) -> Vec<Band> {
         let nodes = || pod.iter().map(|broker| self.nodes.at(*broker));
         let mut racks = vec![Rack::default(); nodes().map(|node| node.rack as usize + 1).max().unwrap_or(0)];
@@ -48,8 +49,12 @@ impl Board {
         let count = racks.iter().filter(|rack| rack.disk.share > 0).count();
         // `offered` is what a rack could gain if it had no replica of any partition.
         let (mut offered, mut row) = (0, Vec::new());
+        let mut in_pod = vec![false; self.nodes.len()];
+        for broker in pod {
+            in_pod.update(*broker, |is_member| *is_member = true);
+        }
         for partition in &self.partitions {
-            let inside = partition.replicas.of(&self.replicas).iter().filter(|it| pod.contains(&it.broker));
+            let inside = partition.replicas.of(&self.replicas).iter().filter(|it| in_pod.at(it.broker));
             row.clear();
             row.extend(inside.map(|replica| self.nodes.at(replica.broker).rack));
             row.sort_unstable();
