@@ -301,6 +301,11 @@ export function load(
   inputs: ClusterInput | readonly ClusterInput[] | null,
   options?: Short<LoadOptions> | null,
 ): Cluster;
+export function load(
+  ...values:
+    | [ClusterInput, ...(string | Uint8Array | readonly unknown[] | Cluster)[]]
+    | [ClusterInput, ...(string | Uint8Array | readonly unknown[] | Cluster)[], options: Short<LoadOptions>]
+): Cluster;
 export function load(inputs: ClusterInput | readonly ClusterInput[] | null, options?: LoadOptions | null): Cluster;
 
 /** Options in which one id, name, topic, rule or group can stand for a list. Ids may also be a set. */

@@ -26,11 +26,12 @@ function listOf(inputs) {
   return Array.isArray(inputs) && (inputs.length === 0 || inputs.some(isInput)) ? inputs : [inputs];
 }
 
-/**
- * @param {unknown} inputs
- * @param {unknown} options
- */
-export const loadRequest = (inputs, options) => withLists("load", withFields(options, { inputs: listOf(inputs) }));
+/** @param {unknown[]} values the inputs, and then the options */
+export function loadRequest(...values) {
+  const rest = values.slice(1).filter((value) => !isMissing(value));
+  const options = isInput(rest.at(-1)) ? undefined : rest.pop();
+  return withLists("load", withFields(options, { inputs: [values[0], ...rest].flatMap(listOf) }));
+}
 
 /**
  * @param {string} name

@@ -26,8 +26,8 @@ function callOf(name, argument, cluster) {
   return { name, text, texts, cluster };
 }
 
-/** @type {(inputs: unknown, options?: unknown) => Call} */
-const loadCall = (inputs, options) => callOf("load", loadRequest(inputs, options));
+/** @type {(...values: unknown[]) => Call} */
+const loadCall = (...values) => callOf("load", loadRequest(...values));
 
 /**
  * Returns an engine's functions with `load`, and with a `place` whose result always has a verdict.
@@ -159,11 +159,8 @@ export function withClusters(api, reserve) {
     }
   }
 
-  /**
-   * @param {unknown} inputs
-   * @param {unknown} [options]
-   */
-  const load = (inputs, options) => new Cluster(loadCall(inputs, options));
+  /** @param {unknown[]} values */
+  const load = (...values) => new Cluster(loadCall(...values));
 
   /**
    * The result for only brokers and rules comes without its check, which takes longer than placing. It runs on first use.

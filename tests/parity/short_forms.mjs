@@ -9,7 +9,7 @@ const { snapshot, calls } = JSON.parse(cases, (_, value) => (value?.set ? new Se
 
 const cluster = await load(snapshot);
 async function resultOf([method, positional, options]) {
-  if (method === "load") return JSON.parse(await (await load(snapshot, options)).toJson());
+  if (method === "load") return JSON.parse(await (await load(snapshot, ...positional, options)).toJson());
   return cluster[method](...positional, options);
 }
 

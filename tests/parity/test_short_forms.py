@@ -4,6 +4,7 @@ import inspect
 import json
 import re
 import subprocess
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -39,6 +40,7 @@ SHORT: list[tuple[str, list[Any], Options, Options]] = [
     ("preflight", [], {"rules": RULE, "topics": TOPIC}, {"rules": [RULE], "topics": [TOPIC]}),
     ("addPartitions", ["bills"], {"totalPartitions": 11, **SEED}, {"topic": "bills", "partitions": 2, **SEED}),
     ("load", [], {"rules": RULE, "retiring": 3}, {"rules": [RULE], "retiring": [3]}),
+    ("load", [CLUSTER.to_json()], {"rules": RULE}, {"rules": [RULE]}),
     ("load", [], {"groups": GROUP}, {"groups": [GROUP]}),
 ]
 INVALID: list[tuple[str, list[Any], Options]] = [
@@ -57,7 +59,7 @@ def snake(name: str) -> str:
 
 def in_python(method: str, positional: list[Any], options: Options) -> Any:
     keywords = {snake(name): value for name, value in options.items()}
-    call = getattr(CLUSTER, snake(method), None) or (lambda **keywords: podstripe.load(CLUSTER, **keywords))
+    call = getattr(CLUSTER, snake(method), None) or partial(podstripe.load, CLUSTER)
     try:
         return json.loads(call(*positional, **keywords).to_json())
     except podstripe.PlacementError as error:

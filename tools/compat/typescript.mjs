@@ -74,6 +74,12 @@ function members(item, type) {
     if (ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.NonPublicAccessibilityModifier) continue;
     const { name, flags } = property;
     facts.push([item, `${name}: ${shape(`${item}.${name}`, checker.getTypeOfSymbol(property))}`]);
+    // Each overload is also a fact of its own, so that a method can gain one.
+    const overloads = checker.getTypeOfSymbol(property).getCallSignatures();
+    const format = ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.WriteArrowStyleSignature;
+    for (const each of overloads.length > 1 ? overloads : []) {
+      facts.push([item, `${name}: ${checker.signatureToString(each, undefined, format)}`]);
+    }
     if (/(Request|Options)$/.test(item) && !(flags & ts.SymbolFlags.Optional)) facts.push([item, `requires ${name}`]);
   }
   for (const signature of type.getCallSignatures()) {

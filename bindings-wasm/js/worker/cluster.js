@@ -134,8 +134,8 @@ export function clustersOf(post) {
 
   /** @param {unknown[]} values */
   async function load(...values) {
-    const [signal, inputs, options] = takeSignal(values);
-    return created(callOf("load", loadRequest(inputs, options)), signal);
+    const [signal, ...rest] = takeSignal(values);
+    return created(callOf("load", loadRequest(...rest)), signal);
   }
 
   return { load, send };

@@ -4,6 +4,8 @@ import * as worker from "podstripe/worker";
 const rule = { pod: "canary", interval: 10 };
 const topic = { name: "orders", partitions: 4 };
 const cluster = load("snapshot", { rules: rule, retiring: 3, groups: { id: "billing", topics: ["orders"] } });
+load("brokers", "topics");
+load("brokers", "topics", { rules: rule });
 
 export const plans: Reassigned[] = [
   cluster.drain([3]),
