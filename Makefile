@@ -73,6 +73,7 @@ lint-rust: $(VENV)/check.group
 	cargo clippy -q --workspace --exclude podstripe-wasm --exclude podstripe-portable --exclude podstripe-bindgen --all-targets -- -D warnings
 	cargo clippy -q -p podstripe-portable -p podstripe-wasm --target wasm32-unknown-unknown -- -D warnings
 	cargo clippy -q -p podstripe-wasm --no-default-features --features place,blast-radius --target wasm32-unknown-unknown -- -D warnings
+	cargo clippy -q -p podstripe-wasm --no-default-features --features create --target wasm32-unknown-unknown -- -D warnings
 	cargo run -q -p podstripe-public-api
 	$(PYTHON) tools/acyclic.py
 	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe --target-dir target/site-rust
@@ -264,7 +265,7 @@ test-command: $(VENV)/test.group python python-installed
 engines: js-release python-release go jvm $(BUILT)/conformance
 	@tools/need chromium
 
-# Runs all nine engines on the vectors of a folder: make vectors DIR=folder
+# Runs all ten engines on the vectors of a folder: make vectors DIR=folder
 vectors: engines
 	@$(WITH_RELEASE) tests/conformance/run "$(DIR)"
 

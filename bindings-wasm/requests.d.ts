@@ -168,7 +168,10 @@ export interface AssignPartitionsRequest {
 }
 
 export interface AuditRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -195,7 +198,10 @@ export interface AuditRequest {
 }
 
 export interface BalanceLeadersRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -233,7 +239,10 @@ export interface BatchesRequest {
   plan: string | PlanLike;
   /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
   half?: Half | null;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers?: BrokersLike | null;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -269,7 +278,10 @@ export interface BatchesRequest {
 export interface BlastRadiusRequest {
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers?: BrokersLike | null;
   /** Selects the brokers of this pod. */
   pod?: string | null;
@@ -314,7 +326,10 @@ export interface CompareOptions {
    * an error.
    */
   maxDiskPercent?: number | null;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers?: BrokersLike | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -342,7 +357,10 @@ export interface CompareRequest {
    * an error.
    */
   maxDiskPercent?: number | null;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers?: BrokersLike | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -381,7 +399,10 @@ export interface CreateStepRequest {
   placement: string | object;
   /** Whether to go on although the cluster's rule is unknown, or is not that of the placement. */
   ignoreClusterRule?: boolean | null;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -507,7 +528,10 @@ export interface ElectRequest {
   plan?: string | PlanLike | null;
   /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
   half?: Half | null;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers?: BrokersLike | null;
   /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
   kafkaVersion?: string | null;
@@ -590,7 +614,10 @@ export interface FollowerStartRequest {
 }
 
 export interface GenerateRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -639,7 +666,10 @@ export interface GroupHashRequest {
 }
 
 export interface ImpactRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -750,7 +780,10 @@ export interface LoadOptions {
   pods?: ClusterInput | null;
   /** Whether `current` may be blank, such as when a filter matched no partition. */
   allowEmpty?: boolean | null;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers?: BrokersLike | null;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
@@ -890,7 +923,10 @@ export interface PlaceRequest {
 }
 
 export interface PlannerOptions {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -918,7 +954,10 @@ export interface PlannerOptions {
 }
 
 export interface PreflightRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
@@ -1033,7 +1072,10 @@ export interface Producer {
 }
 
 export interface PublishStepRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
@@ -1060,7 +1102,10 @@ export interface PublishStepRequest {
 }
 
 export interface ReassignRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -1109,7 +1154,10 @@ export interface ReassignRequest {
 }
 
 export interface RecommendRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -1166,7 +1214,10 @@ export interface RollbackRequest {
 }
 
 export interface RolloutRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -1365,7 +1416,10 @@ export interface TopicHashRequest {
 }
 
 export interface TopicHashesRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers: BrokersLike;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
@@ -1378,7 +1432,10 @@ export interface ValidateRequest {
   plan: string | PlanLike;
   /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
   half?: Half | null;
-  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
   brokers?: BrokersLike | null;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;

@@ -31,7 +31,7 @@ EXTENSION := $(CORE) $(call crate,bindings-python) bindings-python/pyproject.tom
 PYTHON_PACKAGE := $(EXTENSION) bindings-python/README.md \
   $(shell find bindings-python/python -type f ! -name '*.pyc' ! -name '*.so')
 JS_GLUE := $(call tree,bindings-wasm/js) tools/npm-manifest.mjs
-WASM_MODULE := $(CORE) $(call crate,bindings-wasm) $(call crate,tools/bindgen) bindings-wasm/release.toml tools/wasm-build
+WASM_MODULE := $(CORE) $(call crate,bindings-wasm) $(call crate,tools/bindgen) $(wildcard bindings-wasm/release*.toml) tools/wasm-build
 WASM_PACKAGE := $(JS_GLUE) $(addprefix bindings-wasm/,index.d.ts requests.d.ts results.d.ts package.json README.md) tools/wasm-package \
   tools/npm/package-lock.json
 NODE_PACKAGE := $(CORE) $(JS_GLUE) $(call tree,bindings-node) tools/node-build tools/node-platform

@@ -7,7 +7,12 @@ import { brotliCompressSync, gzipSync } from "node:zlib";
 const KB = 1024;
 const SHOWN = 20;
 /** Kilobytes, gzipped. The element's test limits the blast radius module together with the element's script. */
-const LIMITS = { podstripe: 1400, "place/podstripe_place": 100, "blast-radius/podstripe_blast_radius": Infinity };
+const LIMITS = {
+  podstripe: 1400,
+  "create/podstripe_create": 475,
+  "place/podstripe_place": 100,
+  "blast-radius/podstripe_blast_radius": Infinity,
+};
 const OPTIMISER = new URL("npm/node_modules/.bin/wasm-opt", import.meta.url).pathname;
 
 const shown = (bytes) => (bytes / KB).toFixed(1);

@@ -184,7 +184,7 @@ def test_a_large_file_reads_like_a_small_one(tmp_path, encode):
         ([TEXT, json.dumps(PLAN)], {}, r"inputs\[1\]: this is .*plan.*; expected brokers, topics"),
         (["cluster.json"], {}, r"inputs\[0\]: this is .*file"),
         ([TEXT, TEXT.replace("MkU3", "AAAA")], {}, "an earlier input is cluster MkU3"),
-        ([SMALL_POD["topics"]], {"pods": {"canary": [1]}}, "pods: no input lists the brokers"),
+        (['{"canary": [1]}'], {}, "pods: no input lists the brokers"),
         ([TEXT], {"pods": {"canary": [9]}}, "pods: the cluster has no broker 9"),
         (
             [TEXT.replace('"size": 3', '"size": -3', 1)],

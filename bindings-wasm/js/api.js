@@ -10,6 +10,15 @@ import { parseResult } from "./summary.js";
 const mapped = (result, map) => (result instanceof Promise ? result.then(map) : map(result));
 const parsed = (text) => mapped(text, parseResult);
 
+/** Returns the data of a result that comes back as its JSON. The core reports any other text. */
+function asData(result) {
+  try {
+    return typeof result === "string" && /^\s*\{/.test(result) ? JSON.parse(result.trimStart()) : result;
+  } catch {
+    return result;
+  }
+}
+
 /**
  * Builds the package's functions on those of an engine: `call(name, text, texts)`, which returns text,
  * `placeFlat(text, texts)`, and the class `Partitioner`.
@@ -66,7 +75,8 @@ export function bind(engine, convert) {
     diff: (before, after, options) => parsed(callWith("diff", options, { before, after })),
     explain: (request) => parsed(call("explain", seeded(request))),
     ...partitionersOf((options, run) => enter(convert.options, options, run)),
-    toReplicaAssignment: (placement, topic) => call("toReplicaAssignment", placement, topic),
-    toClientCall: (placement, client, name) => parsed(call("toClientCall", placement, client, name)),
+    toReassignmentJson: (placement) => call("toReassignmentJson", asData(placement)),
+    toReplicaAssignment: (placement, topic) => call("toReplicaAssignment", asData(placement), topic),
+    toClientCall: (placement, client, name) => parsed(call("toClientCall", asData(placement), client, name)),
   };
 }

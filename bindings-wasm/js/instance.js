@@ -59,6 +59,16 @@ export function instance(glue) {
     };
   }
 
+  /** @type {(bytes: number) => void} Gives the allocator one free region of this size, if the memory can grow so far. */
+  function reserve(bytes) {
+    const { __wbindgen_malloc: allocate, __wbindgen_free: free } = glue.initSync();
+    try {
+      free(allocate(bytes, 1), bytes, 1);
+    } catch (error) {
+      if (!(error instanceof WebAssembly.RuntimeError)) throw error;
+    }
+  }
+
   const api = bind(() => {
     if (ready) return glue;
     throw new PlacementError({
@@ -66,7 +76,7 @@ export function instance(glue) {
       message: "podstripe is not ready: await init() (or call initSync with the .wasm) before any other function",
     });
   }, CONVERT);
-  return { initSync, once, api };
+  return { initSync, once, reserve, api };
 }
 
 /** For an entry without a .wasm of its own, which init must be given. */

@@ -1,7 +1,7 @@
 //! `placeFlat`, which returns replicas as typed arrays.
 
 use js_sys::{Array, Int32Array, JsString};
-use podstripe::{api, value::Value};
+use podstripe::value::Value;
 use wasm_bindgen::prelude::*;
 
 use crate::{read, thrown};
@@ -14,13 +14,13 @@ use crate::{read, thrown};
 pub fn place_flat(arguments: &JsString, texts: Vec<JsString>) -> Result<Array, JsValue> {
     let values = read(arguments, texts).map_err(thrown)?;
     let request = values.first().unwrap_or(&Value::Null);
-    #[cfg(feature = "whole")]
-    let answer = api::ClusterModel::default().place_flat(request).map_err(thrown)?;
-    #[cfg(not(feature = "whole"))]
-    let answer = api::place_flat(request).map_err(thrown)?;
-    #[cfg(feature = "whole")]
+    #[cfg(feature = "create")]
+    let answer = crate::engine::Cluster::default().place_flat(request).map_err(thrown)?;
+    #[cfg(not(feature = "create"))]
+    let answer = podstripe::api::place_flat(request).map_err(thrown)?;
+    #[cfg(feature = "create")]
     let head = crate::to_js(&answer)?;
-    #[cfg(not(feature = "whole"))]
+    #[cfg(not(feature = "create"))]
     let head = js_sys::JSON::parse(&answer.to_subset_json())?;
     let parts = Array::of(&[head]);
     for topic in answer.into_topics() {

@@ -9,17 +9,19 @@
 //! # Errors
 //! A core error is thrown as a plain object, which `js/error.js` wraps in a `PlacementError`.
 
-#![cfg_attr(all(hot_paths, feature = "whole"), feature(optimize_attribute))]
+#![cfg_attr(all(hot_paths, feature = "create"), feature(optimize_attribute))]
 
+#[cfg(feature = "create")]
+mod engine;
 #[cfg(feature = "place")]
 pub mod flat;
-#[cfg(all(feature = "whole", target_family = "wasm"))]
+#[cfg(all(feature = "create", target_family = "wasm"))]
 mod memcmp;
-#[cfg(feature = "whole")]
+#[cfg(feature = "create")]
 mod model;
 #[cfg(feature = "whole")]
 mod partitioner;
-#[cfg(not(feature = "whole"))]
+#[cfg(not(feature = "create"))]
 mod subset;
 mod text;
 
@@ -30,15 +32,15 @@ use podstripe::{
     value::{ToJson, Value},
 };
 // The larger variant grows lists in place, and joins adjacent pages.
-#[cfg(feature = "whole")]
+#[cfg(feature = "create")]
 use rlsf::GlobalTlsf;
-#[cfg(not(feature = "whole"))]
+#[cfg(not(feature = "create"))]
 use rlsf::SmallGlobalTlsf as GlobalTlsf;
 use wasm_bindgen::prelude::*;
 
-#[cfg(feature = "whole")]
-use podstripe::api::call as call_by_name;
-#[cfg(not(feature = "whole"))]
+#[cfg(feature = "create")]
+use engine::call as call_by_name;
+#[cfg(not(feature = "create"))]
 use subset::call as call_by_name;
 
 #[global_allocator]

@@ -3,14 +3,14 @@
 use std::hint::black_box;
 
 use js_sys::JsString;
-use podstripe::{api::ClusterModel, limits::MAX_UTF16_TEXT, value::Value};
+use podstripe::{limits::MAX_UTF16_TEXT, value::Value};
 use wasm_bindgen::prelude::*;
 
-use crate::{read, thrown};
+use crate::{engine::Cluster, read, thrown};
 
 /// A cluster that has been parsed. Each method takes a JSON list of arguments and the long texts among them.
 #[wasm_bindgen]
-pub struct Model(ClusterModel<'static>);
+pub struct Model(Cluster);
 
 #[wasm_bindgen]
 impl Model {
@@ -23,7 +23,7 @@ impl Model {
         let length = texts.iter().map(JsString::length).fold(arguments.length(), u32::saturating_add);
         let values = read(arguments, texts).map_err(thrown)?;
         reserve(length);
-        ClusterModel::from_value(values.first().unwrap_or(&Value::Null)).map(Self).map_err(thrown)
+        Cluster::from_value(values.first().unwrap_or(&Value::Null)).map(Self).map_err(thrown)
     }
 
     /// Calls a function of the core by its name, on this cluster.

@@ -20,7 +20,7 @@ extern "C" {
 
 /// Returns a copy of a string.
 pub(crate) fn copied(text: &JsString) -> Result<String, Error> {
-    let copy = if !cfg!(feature = "whole") || text.length() < LONG {
+    let copy = if !cfg!(feature = "create") || text.length() < LONG {
         text.as_string()
     } else {
         String::from_utf8(TextEncoder::new().encode(text)).ok()

@@ -1,5 +1,5 @@
 // @ts-check
-import { init, load } from "podstripe";
+import { init, load } from "podstripe/create";
 import "podstripe-elements";
 import { placeTopic } from "./place.js";
 
@@ -8,7 +8,7 @@ const find = (selector) => document.querySelector(selector);
 const [form, button, status, warnings, diagram] = ["form", "button", "output", "ul", "podstripe-placement"].map(find);
 const fields = () => Object.fromEntries(new FormData(form));
 
-/** @type {{ cluster: import("podstripe").Cluster, isLive: boolean } | undefined} */
+/** @type {{ cluster: import("podstripe/create").Cluster, isLive: boolean } | undefined} */
 let loaded;
 let isBusy = false;
 
@@ -20,7 +20,7 @@ async function request(path, options) {
   return body;
 }
 
-/** @type {(text: string, placed?: import("podstripe").Placement) => void} */
+/** @type {(text: string, placed?: import("podstripe/create").Placement) => void} */
 function show(text, placed) {
   status.value = text;
   diagram.assignment = placed;

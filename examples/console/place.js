@@ -3,7 +3,7 @@
 /**
  * Places the topic of the form. The page previews with this function, and the server creates with it.
  *
- * @param {import("podstripe").Cluster} cluster
+ * @param {Pick<import("podstripe/create").Cluster, "place">} cluster
  * @param {Record<string, unknown>} form
  */
 export function placeTopic(cluster, { name, partitions, replicationFactor, policy, seed }) {

@@ -1,4 +1,4 @@
-"""Times `balance` on a loaded cluster of 200,000 partitions: creating.py FOLDER"""
+"""Times `place` on a loaded cluster of 200,000 partitions: creating.py FOLDER"""
 
 from __future__ import annotations
 
@@ -27,7 +27,10 @@ def main(folder: Path) -> None:
     def placing(on: podstripe.Cluster, name: str, count: int) -> Callable[[], podstripe.Placement]:
         return partial(on.place, [podstripe.Topic(name, count, 3)], balance=True)
 
-    times = {"24, the first topic": milliseconds(placing(cluster, "first", 24), repeat=1)}
+    plain = partial(cluster.place, [podstripe.Topic("first", 24, 3)])
+    times = {"24, without `balance`, the first call": milliseconds(plain, repeat=1)}
+    times["24, without `balance`"] = milliseconds(plain)
+    times["24, the first topic"] = milliseconds(placing(cluster, "first", 24), repeat=1)
     later = cluster.after(placing(cluster, "first", 24)())
     times["24, the first topic after `after`"] = milliseconds(placing(later, "second", 24), repeat=1)
     times |= {f"{count:,}": milliseconds(placing(later, "second", count)) for count in (24, 10_000, 100_000)}

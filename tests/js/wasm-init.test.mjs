@@ -13,6 +13,7 @@ const WHOLE = [...PLACER, "readBrokers", "readMetadata", "snapshot", ...REPORTS]
 for (const [name, entry, wasm, calls] of [
   ["podstripe/slim", "slim.js", "podstripe_bg.wasm", WHOLE],
   ["podstripe/place/slim", "place/slim.js", "place/podstripe_place_bg.wasm", PLACER],
+  ["podstripe/create/slim", "create/slim.js", "create/podstripe_create_bg.wasm", [...PLACER, "load"]],
 ]) {
   const api = await import(packageFile(`podstripe/${entry}`));
   const bytes = readFileSync(packageFile(`podstripe/${wasm}`));

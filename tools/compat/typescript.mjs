@@ -7,6 +7,7 @@ const MAIN = "bindings-wasm/index.d.ts";
 const ENTRIES = {
   podstripe: MAIN,
   "podstripe/place": "bindings-wasm/js/place/index.d.ts",
+  "podstripe/create": "bindings-wasm/js/create/index.d.ts",
   "podstripe-node": "bindings-node/index.d.ts",
   "podstripe-elements": "bindings-wasm/elements/src/index.ts",
 };

@@ -102,7 +102,8 @@ def load(
         pods: The brokers' pods, in the forms of `racks`, as Cruise Control's broker sets, or as `server.properties`
             files, which may also set the rule.
         allow_empty: Whether `current` may be blank, such as when a filter matched no partition.
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
@@ -245,7 +246,8 @@ def generate(
     If `log_dirs` is given separately, the current assignment shows each replica's log directory.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
@@ -302,7 +304,8 @@ def generate_text(
     """Return the result of `generate` exactly as Kafka's tool prints it.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
@@ -360,7 +363,8 @@ def isolate(
     those of `validate`. See docs/moves.md for the objective.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
@@ -428,7 +432,8 @@ def drain(
     """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
@@ -500,7 +505,8 @@ def fill(
     bytes.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
@@ -568,7 +574,8 @@ def fix(
     """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
@@ -632,7 +639,8 @@ def change_replication_factor(
     """Add or remove replicas without moving the rest.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         replication_factor: The number of replicas per partition.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
@@ -693,7 +701,8 @@ def balance_leaders(
     The selected brokers, if any, are demoted to the end of each list.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
@@ -751,7 +760,8 @@ def rebalance(
     Without sizes, replica counts stand in for bytes. `progress` shows what each part of the budget achieves.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
@@ -813,7 +823,8 @@ def batches(
     Args:
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
@@ -875,7 +886,8 @@ def elect(
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -937,7 +949,8 @@ def validate(
     Args:
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
@@ -981,7 +994,8 @@ def audit(
     """Audit a cluster's isolation, health, racks, balance and disks.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
@@ -1023,7 +1037,8 @@ def preflight(
     """Check pods and rules for fit, failures, spillover, exposure and disk space before enabling them.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
@@ -1078,7 +1093,8 @@ def compare(
             pod.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
@@ -1124,7 +1140,8 @@ def recommend(
     fit, and the quorum keeps its majority without the pod. If it is empty, `findings` says why and what would help.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
@@ -1183,7 +1200,8 @@ def rollout(
     running. Broken isolation and a quorum that depends on the canary pod are warnings.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
@@ -1238,7 +1256,8 @@ def blast_radius(
 
     Args:
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
         broker_ids: Selects the brokers with these ids.
@@ -1358,7 +1377,8 @@ def impact(
     "group_version_raised": True}`.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
@@ -1425,7 +1445,8 @@ def topic_hashes(brokers: BrokersLike, current: CurrentLike, *, groups: GroupsLi
     """Compute the current hash of each topic and each subscribed group.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         groups: The consumer groups and their topics. Defaults to those of a snapshot.
 
@@ -1808,7 +1829,8 @@ def publish_step(
     Changes nothing. `podstripe.kafka.publish` writes them.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
@@ -1838,7 +1860,8 @@ def create_step(
     Args:
         placement: A result of `place` or `add_partitions`.
         ignore_cluster_rule: Whether to go on although the cluster's rule is unknown, or is not that of the placement.
-        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
 
     >>> placed = place([{"id": 1, "rack": "a"}], [{"name": "orders", "partitions": 1, "replication_factor": 1}])

@@ -107,6 +107,7 @@ pub(crate) use plan_checks::totals::plan_totals;
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
+pub(crate) use plan_checks::{cache::Cache, change::sizes_or_directories, outcome::Review};
 pub(crate) use plan_checks::{
     change::{Consent, Purpose},
     severities::unless_accepted,
@@ -116,7 +117,6 @@ pub(crate) use plan_checks::{
     marked_brokers::{incomplete_demotion, incomplete_drain},
     receivers::without_directory,
 };
-pub(crate) use plan_checks::{outcome::Review, review::sizes_or_directories};
 pub use preflight::{
     Even, FactorFit, IntervalLoad, Outcome, PlannedTopic, PodLoad, PodReadiness, PodState, Preflight, Range,
     Scenario, TopicExposure,

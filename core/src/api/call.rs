@@ -1,5 +1,6 @@
 //! Every call by its name: what a binding calls that has plain data and wants plain data.
 
+#[cfg(feature = "schema")]
 use alloc::vec::Vec;
 use core::marker::PhantomData;
 #[cfg(feature = "schema")]
@@ -23,11 +24,7 @@ use super::{
     },
     recommend,
     reply::AsReply,
-    request::{
-        declared::Signature,
-        inputs::{details_of_input, plan_or_nothing},
-        object::text_from,
-    },
+    request::{declared::Signature, object::text_from},
     strays,
 };
 #[cfg(feature = "schema")]
@@ -44,9 +41,7 @@ use super::{
 use crate::{
     api,
     error::{Error, ErrorCode},
-    formats::Half,
-    state::Plan,
-    value::{ToJson as _, Top, Value},
+    value::{ToJson as _, Value},
 };
 
 /// What a call was given. Missing arguments are null.
@@ -220,25 +215,11 @@ impl ClusterModel<'_> {
             ("topics", _) => Ok(receiver.text(self.topics().map(|state| &state.topics).to_json())),
             ("addPartitions", [request, ..]) => Ok(receiver.data(self.place_value(name, request)?)),
             ("toExactJson", _) => Ok(receiver.text(self.to_exact_json())),
-            ("toJson", [] | [Value::Null]) => Ok(receiver.text(self.to_json(false))),
-            ("toJson", [redact, ..]) => {
-                Ok(receiver.text(self.to_json(Top::new("redact", redact).field().flag()?)))
+            ("toJson", _) => {
+                Ok(receiver.text(self.to_json_value(arguments.first().unwrap_or(&Value::Null))?))
             }
             _ => self.dispatch(name, arguments, receiver),
         }
-    }
-
-    /// Like [`after`](Self::after), for a plan as text in any format, as plain data, or in the result of a planner.
-    ///
-    /// # Errors
-    /// Returns the errors of [`after`](Self::after), or a format error.
-    pub fn after_value(&self, plan: &Value) -> Result<ClusterModel<'static>, Error> {
-        let top = Top::new("plan", plan);
-        let half = matches!(plan, Value::Text(_)).then_some(Half::Proposed);
-        let (details, is_empty) = details_of_input(&top.field())?;
-        let plan =
-            if is_empty { Plan::default() } else { plan_or_nothing(&top.field(), half, &mut Vec::new())? };
-        self.after_with(&plan, &details)
     }
 
     /// Runs [`adopt`](Self::adopt) or else [`after`](Self::after) by name, on plain data.
@@ -252,10 +233,8 @@ impl ClusterModel<'_> {
     fn dispatch<R: Receive>(&self, name: &str, values: &[Value], receiver: R) -> Result<R::Received, Error> {
         match Calls::TABLE.iter().find(|(own, _)| *own == name) {
             Some((_, call)) => call(&Arguments { values, cluster: self }, receiver),
-            // JavaScript asks for this when the verdict of a bare request is first read.
             None if name == "checkedPlace" => {
-                let placed = self.place_value("place", values.first().unwrap_or(&Value::Null))?;
-                Ok(receiver.data(api::Placement { shows_check: true, ..placed }))
+                Ok(receiver.data(self.checked_place(values.first().unwrap_or(&Value::Null))?))
             }
             None => Err(Error::new(ErrorCode::InvalidRequest, format_args!("there is no call {name}"))),
         }

@@ -58,6 +58,7 @@ mod audit;
 mod blast_radius;
 mod call;
 mod clients;
+mod creating;
 mod documents;
 mod execute;
 mod hashes;
@@ -113,6 +114,8 @@ pub use clients::assign_partitions::{AssignPartitionsRequest, assign_partitions}
 pub use clients::key_growth::{KeyGrowthRequest, key_growth};
 pub use clients::partition_for::{KeyPartitions, PartitionForRequest, partition_for};
 pub use clients::partitioner::{next_partition, partitioner};
+#[doc(hidden)]
+pub use creating::CreatingModel;
 pub use documents::brokers::{BrokersRequest, read_brokers};
 pub use documents::convert::{ConvertRequest, ParseRequest, convert, parse};
 pub use documents::merge::{Merged, MergedInput, merge};

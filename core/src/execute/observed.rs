@@ -96,6 +96,7 @@ impl<'a> Observed<'a> {
             version: kafka_version.as_deref().and_then(KafkaVersion::parse),
             details: Some(self.snapshot),
             totals: None,
+            cache: None,
         }
     }
 

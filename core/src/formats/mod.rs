@@ -80,9 +80,8 @@ pub use any::{
     BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json, yaml_as_json,
 };
 pub(crate) use any::{
-    Hints, Input, Record, brokers_from_data, facts_json, is_cluster, missing_part, notes_of_result,
-    part_of_result, read_input, read_labels, read_quorum, read_text, reject_empty, topics_from_data,
-    unknown_from,
+    Hints, Input, Readers, Record, brokers_from_data, facts_json, is_cluster, missing_part, notes_of_result,
+    part_of_result, read_input, read_labels, read_text, reject_empty, topics_from_data, unknown_from,
 };
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
@@ -113,7 +112,7 @@ pub use rpk_cluster_info::parse_rpk_cluster_info;
 pub use settings_file::SettingsFile;
 pub use text::Format;
 pub(crate) use text::properties::{BROKER_POD, CANARY_INTERVAL, CANARY_POD, NODE_ID, escaped, trimmed};
-pub(crate) use text::{own_json, refused};
+pub(crate) use text::{has_keys, own_json, refused};
 pub use topic_files::parse_topics_files;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use topic_files::topic_documents;

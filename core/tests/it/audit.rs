@@ -535,7 +535,8 @@ fn requests_that_cannot_be_answered_are_refused() {
             json!({"current": current}),
             ErrorCode::InvalidRequest,
             "brokers",
-            "brokers: missing; expected the brokers",
+            "brokers: missing; expected the brokers, such as the output of kafka-cluster list-endpoints or \
+             kafka-broker-api-versions",
         ),
         (
             json!({"brokers": brokers}),

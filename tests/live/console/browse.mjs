@@ -8,6 +8,8 @@ const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? 
 const [page, faults] = [await browser.newPage(), []];
 page.on("pageerror", (error) => faults.push(error.message));
 page.on("console", (message) => message.type() === "error" && faults.push(message.text()));
+// The form needs only podstripe/create and the element's small module.
+page.on("request", (request) => /podstripe_bg/.test(request.url()) && faults.push("the full module was downloaded"));
 await page.goto(address);
 await page.locator("canvas").waitFor();
 await page.getByLabel("Name").fill(name);

@@ -1,9 +1,13 @@
 //! A change to a cluster, and what is known about that cluster.
 
+use alloc::borrow::Cow;
+use once_cell::race::OnceBox;
+
+use super::cache::Cache;
 use crate::{
     analysis::{DiskLimits, Judge, KafkaVersion, Ledger, Sizes, Totals, default_min_isr},
     cluster::BrokerId,
-    state::{ClusterState, Coverage, Fact, PlacementDetails, Row, Snapshot},
+    state::{ClusterState, Coverage, Fact, NO_SIZES, PlacementDetails, Row, SizesBuilder, Snapshot},
 };
 
 /// Partitions to move or to create.
@@ -86,9 +90,28 @@ pub(crate) struct Known<'a> {
     pub(crate) details: Option<&'a Snapshot>,
     /// The sums of `current`, if they are at hand. They save walks over all topics.
     pub(crate) totals: Option<&'a Totals>,
+    /// Set only if the brokers, topics, sizes and capacities above are all those of the cluster that owns the cache.
+    pub(crate) cache: Option<&'a Cache>,
 }
 
 impl<'a> Known<'a> {
+    /// Returns a value that depends only on the cluster, from the cache if there is one.
+    pub(super) fn cached<T: Clone>(&self, cell: fn(&Cache) -> &OnceBox<T>, compute: impl FnOnce() -> T) -> T {
+        let unshared = OnceBox::new();
+        self.cache.map_or(&unshared, cell).get_or_init(|| compute().into()).clone()
+    }
+
+    /// Returns the disk use before the change.
+    pub(crate) fn ledger(&self) -> Ledger {
+        let (no_limits, no_topics) = (DiskLimits::default(), ClusterState::default());
+        let limits = self.disks.unwrap_or(&no_limits);
+        let compute = || {
+            let sizes = sizes_or_directories(self.sizes.unwrap_or(&NO_SIZES), limits);
+            Ledger::new(self.lagging_topics().unwrap_or(&no_topics), &sizes, limits)
+        };
+        self.cached(|cache| &cache.ledger, compute).with_max_percent(limits.max_percent)
+    }
+
     /// Returns the topics if a walk over them could find a replica that lags.
     pub(super) fn lagging_topics(&self) -> Option<&'a ClusterState> {
         self.current.filter(|_| !self.totals.is_some_and(Totals::is_in_sync))
@@ -98,7 +121,9 @@ impl<'a> Known<'a> {
     pub(super) fn default_min_isr(&self) -> Option<u32> {
         match self.totals {
             Some(totals) => self.min_isr.or_else(|| totals.min_isrs.most_common()),
-            None => default_min_isr(self.current, self.min_isr),
+            None => self
+                .min_isr
+                .or_else(|| self.cached(|cache| &cache.min_isr, || default_min_isr(self.current, None))),
         }
     }
 
@@ -134,4 +159,16 @@ impl<'a> Known<'a> {
     pub(crate) fn ignores_validate_only(&self) -> bool {
         !self.uses_zookeeper() && self.version.is_some_and(|version| version < KafkaVersion::new(3, 3))
     }
+}
+
+/// Returns the sizes, or else the directories whose capacity and free space are known.
+pub(crate) fn sizes_or_directories<'s>(sizes: &'s Sizes, limits: &DiskLimits) -> Cow<'s, Sizes> {
+    if !sizes.brokers.is_empty() {
+        return Cow::Borrowed(sizes);
+    }
+    let mut builder = SizesBuilder::default();
+    for disk in &limits.capacities {
+        builder.add_dir(disk.broker, &disk.log_dir, None);
+    }
+    Cow::Owned(builder.finish())
 }

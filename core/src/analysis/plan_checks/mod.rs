@@ -1,5 +1,6 @@
 //! Checks a reassignment plan before it runs, and compares assignments.
 
+pub(super) mod cache;
 pub(super) mod change;
 mod config_values;
 pub(super) mod creation;

@@ -50,7 +50,7 @@ pub(super) fn check_racks(
     }
     review.findings.extend(unknowns::racks(brokers, |broker| used.contains(&broker.id)));
     if has_new {
-        unused.extend(unlisted_hosts(judge, known));
+        unused.extend(known.cached(|cache| &cache.unlisted_hosts, || unlisted_hosts(judge, known)));
     }
     if !unused.is_empty() {
         let ids = Vec::from_iter(unused);
@@ -69,7 +69,7 @@ pub(super) fn check_racks(
 }
 
 /// Returns the brokers that hold replicas and are not listed, as without `--include-fenced-brokers`.
-fn unlisted_hosts(judge: &Judge<'_>, known: &Known<'_>) -> impl Iterator<Item = BrokerId> {
+fn unlisted_hosts(judge: &Judge<'_>, known: &Known<'_>) -> BTreeSet<BrokerId> {
     let partitions = known.current.iter().flat_map(|state| &state.topics).flat_map(|topic| &topic.partitions);
-    partitions.flat_map(|now| &now.replicas).copied().filter(|id| judge.broker(*id).is_none())
+    partitions.flat_map(|now| &now.replicas).copied().filter(|id| judge.broker(*id).is_none()).collect()
 }

@@ -13,7 +13,10 @@ use crate::{
 /// Warns about those of them that get a replica.
 pub(super) fn unfit_receivers(rows: &[Row<'_>], topics: &Topics<'_>, known: &Known<'_>) -> Vec<Finding> {
     let failed = known.sizes.map(without_directory).unwrap_or_default();
-    let behind = known.lagging_topics().map(never_in_sync).unwrap_or_default();
+    let behind = known.cached(
+        |cache| &cache.never_in_sync,
+        || known.lagging_topics().map(never_in_sync).unwrap_or_default(),
+    );
     let mut findings = Vec::new();
     for (code, unfit, what) in [
         (FindingCode::LogDirectoryFailed, failed, "all log directories have failed"),

@@ -19,11 +19,11 @@ use super::{
 };
 use crate::{
     analysis::{
-        DiskLimits, Finding, FindingCode, Ledger, NotChecked, Severity, Sizes, Topics, Transfer,
-        hollow_in_plan, ignored_rules, located, unknowns,
+        DiskLimits, Finding, FindingCode, Ledger, NotChecked, Severity, Topics, Transfer, hollow_in_plan,
+        ignored_rules, located, unknowns,
     },
     error::{Error, listed},
-    state::{ClusterState, Coverage, NO_SIZES, PlacementDetails, Row, SizesBuilder, sort_rows},
+    state::{ClusterState, Coverage, NO_SIZES, PlacementDetails, Row, sort_rows},
 };
 
 impl Review {
@@ -159,11 +159,7 @@ impl Review {
         let mut ledger = match disks {
             DiskUse::Before(ledger) | DiskUse::AfterBatches(ledger) => ledger,
             DiskUse::NotComputed if creations.is_empty() && !checks_moves => Ledger::default(),
-            DiskUse::NotComputed => Ledger::new(
-                known.lagging_topics().unwrap_or(&no_topics),
-                &sizes_or_directories(sizes, limits),
-                limits,
-            ),
+            DiskUse::NotComputed => known.ledger(),
         };
         let mut receivers = BTreeSet::new();
         for creation in creations {
@@ -205,16 +201,4 @@ impl Review {
         }
         ledger
     }
-}
-
-/// Returns the sizes, or else the directories whose capacity and free space are known.
-pub(crate) fn sizes_or_directories<'s>(sizes: &'s Sizes, limits: &DiskLimits) -> Cow<'s, Sizes> {
-    if !sizes.brokers.is_empty() {
-        return Cow::Borrowed(sizes);
-    }
-    let mut builder = SizesBuilder::default();
-    for disk in &limits.capacities {
-        builder.add_dir(disk.broker, &disk.log_dir, None);
-    }
-    Cow::Owned(builder.finish())
 }

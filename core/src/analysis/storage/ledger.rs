@@ -107,6 +107,11 @@ impl Ledger {
         Self { accounts, directories, max_percent: limits.max_percent, ..Self::default() }
     }
 
+    /// Sets the highest allowed disk use.
+    pub(crate) fn with_max_percent(self, max_percent: Option<u32>) -> Self {
+        Self { max_percent, ..self }
+    }
+
     /// Returns the disk use to stay below where possible, in percent.
     pub(crate) fn preferred_percent(&self) -> u32 {
         self.max_percent.unwrap_or(COMFORTABLE_PERCENT)

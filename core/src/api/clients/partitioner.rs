@@ -12,7 +12,7 @@ use crate::{
     },
     client::{DEFAULT_BATCH_SIZE, Draw, KeyHash, PartitionSet, Partitioner, Traffic},
     error::{Error, ErrorCode},
-    formats::canary_from,
+    formats::{Readers, canary_from},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_VALUES},
     placement::{CanarySpec, Exemptions, IsolationRules},
     state::rules_text,
@@ -162,7 +162,7 @@ pub(crate) fn partitions_from(field: &Field<'_>) -> Result<u32, Error> {
 /// The canary rule, of which only the interval is of use to clients.
 pub(crate) fn canary_in(object: &Object<'_>) -> Result<Option<(CanarySpec, Exemptions)>, Error> {
     let read = |field: Field<'_>| {
-        rules_in(&field)?.map_or_else(|| canary_from(&field), |it| only_canary(&field, &it))
+        rules_in(&field, Readers::ALL)?.map_or_else(|| canary_from(&field), |it| only_canary(&field, &it))
     };
     object.get("canary")?.map(read).transpose()
 }

@@ -9,7 +9,7 @@ use crate::{
         request::object::{requested, text_or_json},
     },
     error::Error,
-    formats::{BrokersText, Hints, Note, NoteCode, read_text},
+    formats::{BrokersText, Hints, Note, NoteCode, Readers, read_text},
     setter::setter,
     state::Part,
     value::Value,
@@ -80,7 +80,7 @@ pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> 
     read.pending.configs.topic.clear();
     (read.topics, read.other_notes) = (None, Vec::new());
     for (name, map) in [("racks", &request.racks), ("pods", &request.pods)] {
-        map.iter().try_for_each(|map| add_labels(&mut read, name, map))?;
+        map.iter().try_for_each(|map| add_labels(&mut read, name, map, Readers::ALL))?;
     }
     read.pending.changed.clear();
     read.resolve(false)?;

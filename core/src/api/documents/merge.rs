@@ -14,7 +14,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::Error,
-    formats::{Content, GenerateOutput, Record, facts_json},
+    formats::{Content, GenerateOutput, Readers, Record, facts_json},
     limits::MAX_TEXT_BYTES,
     state::{ClusterFacts, Part, Plan, Sizes, unknown_broker},
     value::{Field, Note, Value},
@@ -109,8 +109,8 @@ fn add(
     index: usize,
 ) -> Result<MergedInput, Error> {
     let mut input = match field.value() {
-        Value::Text(text) => read_any_text("text", text)?,
-        _ => read_any(field)?,
+        Value::Text(text) => read_any_text("text", text, Readers::ALL)?,
+        _ => read_any(field, Readers::ALL)?,
     };
     let mut read = input.take_facts();
     let topics = read.topics.as_ref().map(|state| &state.topics);

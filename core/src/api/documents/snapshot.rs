@@ -18,7 +18,7 @@ use crate::{
     cluster::BrokerId,
     error::{Error, count_of, listed},
     formats::{
-        Format, Hints, Record, add_configs, broker_configs_from, described_quorum_from, disks_from,
+        Format, Hints, Readers, Record, add_configs, broker_configs_from, described_quorum_from, disks_from,
         facts_json, names_from, read_input, snapshot_json, throttles_from, topic_configs_from, topic_name,
         unknown_from,
     },
@@ -185,7 +185,7 @@ fn project(
 
 /// Adds what clients have described, and sorts it so that every client gives the same snapshot.
 fn add_described(facts: &mut ClusterFacts<'_>, object: &Object<'_>) -> Result<(), Error> {
-    add_parts(facts, object, &PARTS)?;
+    add_parts(facts, object, &PARTS, Readers::ALL)?;
     if facts.scope.topics == Origin::Data || !facts.has(Part::Topics) {
         facts.scope.topics = Origin::Snapshot;
     }

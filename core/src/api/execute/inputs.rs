@@ -15,7 +15,7 @@ use crate::{
     },
     error::Error,
     execute::SavedPlan,
-    formats::{Format, Half, Hints, SAVED_PLAN, read_text},
+    formats::{Format, Half, Hints, Readers, SAVED_PLAN, read_text},
     limits::MAX_TEXT_BYTES,
     planning::ruled_cluster::RuledCluster,
     state::{ClusterFacts, Snapshot, Subject, missing},
@@ -49,8 +49,13 @@ pub(super) fn labelled(
     let labels = ClusterFacts { scope: observed.scope, ..labels.into() };
     let model = ClusterModel::default().changed(|facts| {
         add_input(facts, labels, "cluster", 0)?;
-        add_parts(facts, object, &[("brokers", BROKERS), ("kafkaVersion", &[Subject::Version])])?;
-        add_overrides(facts, object)
+        add_parts(
+            facts,
+            object,
+            &[("brokers", BROKERS), ("kafkaVersion", &[Subject::Version])],
+            Readers::ALL,
+        )?;
+        add_overrides(facts, object, Readers::ALL)
     })?;
     let mut snapshot = observed.into_snapshot();
     if object.has("kafkaVersion")? {

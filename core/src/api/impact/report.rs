@@ -27,6 +27,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, ErrorCode},
+    formats::Readers,
     limits::MAX_BROKERS,
     placement::Eligibility,
     sorting::CollectByInsertion as _,
@@ -87,7 +88,7 @@ impl Options for GivenPlan {
     fn read(Reading { object, notes, .. }: &mut Reading<'_>) -> Result<Self, Error> {
         let field = object.required("plan", "a plan")?;
         Ok(Self {
-            plan: plan_or_nothing(&field, half_from(object)?, notes)?,
+            plan: plan_or_nothing(&field, half_from(object)?, notes, Readers::ALL)?,
             has_rows: matches!(field.value(), Value::Map(_)),
         })
     }

@@ -31,7 +31,8 @@ impl<'a> ClusterModel<'a> {
         if !has_arguments(object)? {
             return Ok(self);
         }
-        self.changed(|facts| add_arguments(facts, object).and_then(|()| check_rules(facts, object)))
+        let readers = self.readers;
+        self.changed(|facts| add_arguments(facts, object, readers).and_then(|()| check_rules(facts, object)))
     }
 
     /// Takes the facts. The index of the topics and the topic of a running probe remain.
@@ -62,6 +63,7 @@ impl<'a> ClusterModel<'a> {
     }
 
     fn build(self, mut facts: ClusterFacts<'a>) -> Result<Self, Error> {
+        facts.add_implied_brokers();
         facts.resolve(false)?;
         let ClusterFacts { mut snapshot, topics, sizes, listing, scope, notes, other_notes, pending } = facts;
         let (brokers, settings) = (snapshot.brokers.take(), core::mem::take(&mut snapshot.settings));
@@ -77,7 +79,7 @@ impl<'a> ClusterModel<'a> {
             details: Arc::new(snapshot),
             topics,
             sizes,
-            totals: Arc::default(),
+            cache: Arc::default(),
             listing,
             scope,
             notes,

@@ -1,14 +1,13 @@
 //! Everything that is known about a cluster.
 
 use alloc::{borrow::Cow, sync::Arc, vec::Vec};
-use once_cell::race::OnceBox;
 
 use crate::{
-    analysis::{DiskLimits, Judge, KafkaVersion, Known, Totals},
+    analysis::{Cache, DiskLimits, Judge, KafkaVersion, Known, Totals},
     api::request::object::missing,
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode},
-    formats::{missing_part, nothing, refused},
+    formats::{Readers, missing_part, nothing, refused},
     placement::{IsolationRule, IsolationRules},
     planning::ruled_cluster::RuledCluster,
     spelling::Name,
@@ -63,8 +62,8 @@ pub struct ClusterModel<'a> {
     pub(super) sizes: Option<Arc<Sizes>>,
     /// The table that holds the write rates if no size is known.
     pub(super) rates_only: Option<Arc<Sizes>>,
-    /// The sums of the brokers, topics and sizes, once a call has needed them. Reset it when any of those changes.
-    pub(super) totals: Arc<OnceBox<Totals>>,
+    /// What calls have derived from the brokers, topics, sizes and capacities. Reset it when any of those changes.
+    pub(super) cache: Arc<Cache>,
     pub(crate) listing: Option<Arc<Listing>>,
     /// The cluster id, groups, quorum, capacities, throttles and unknown facts.
     pub(crate) details: Arc<Snapshot>,
@@ -74,10 +73,19 @@ pub struct ClusterModel<'a> {
     pub(crate) notes: PartNotes,
     /// Notes that every result lists, such as those about a plan.
     pub(crate) other_notes: Vec<Note>,
+    /// The formats that its methods accept.
+    pub(crate) readers: &'static Readers,
 }
 
 impl Default for ClusterModel<'_> {
     fn default() -> Self {
+        Self::empty(Readers::ALL)
+    }
+}
+
+impl<'a> ClusterModel<'a> {
+    /// Returns a cluster of which nothing is known.
+    pub(crate) fn empty(readers: &'static Readers) -> Self {
         Self {
             cluster: RuledCluster::new(Cluster::default()),
             has_brokers: false,
@@ -87,7 +95,7 @@ impl Default for ClusterModel<'_> {
             probe_topic: None,
             sizes: None,
             rates_only: None,
-            totals: Arc::default(),
+            cache: Arc::default(),
             listing: None,
             details: Arc::default(),
             kafka_version: None,
@@ -95,11 +103,10 @@ impl Default for ClusterModel<'_> {
             scope: Scope::default(),
             notes: PartNotes::default(),
             other_notes: Vec::new(),
+            readers,
         }
     }
-}
 
-impl<'a> ClusterModel<'a> {
     /// Replaces the isolation rules.
     #[must_use]
     pub fn with_rules(mut self, rules: IsolationRules) -> Self {
@@ -198,8 +205,11 @@ impl<'a> ClusterModel<'a> {
         topics: Option<&'a ClusterState>,
         notes: &[Note],
     ) -> Self {
-        let mut model =
-            Self { has_brokers: cluster.is_some(), other_notes: notes.to_vec(), ..Self::default() };
+        let mut model = Self {
+            has_brokers: cluster.is_some(),
+            other_notes: notes.to_vec(),
+            ..Self::empty(Readers::NONE)
+        };
         (model.scope.topics, model.scope.lists_rule_topic) = (Origin::Data, lists_unread_rule(topics, notes));
         if let Some(cluster) = cluster {
             model.cluster = cluster.clone();
@@ -212,7 +222,7 @@ impl<'a> ClusterModel<'a> {
 
     /// Adds the sizes and capacities of a typed request.
     pub(crate) fn with_storage(mut self, log_dirs: Option<&LogDirs>, disks: &DiskLimits) -> Self {
-        (self.sizes, self.totals) = (log_dirs.map(|dirs| Arc::new(dirs.into())), Arc::default());
+        (self.sizes, self.cache) = (log_dirs.map(|dirs| Arc::new(dirs.into())), Arc::default());
         Arc::make_mut(&mut self.details).disks.clone_from(&disks.capacities);
         self
     }
@@ -227,7 +237,7 @@ impl<'a> ClusterModel<'a> {
             probe_topic: self.probe_topic.clone(),
             sizes: self.sizes.clone(),
             rates_only: self.rates_only.clone(),
-            totals: Arc::default(),
+            cache: Arc::default(),
             listing: self.listing.clone(),
             details: self.details.clone(),
             notes: self.notes.clone(),
@@ -236,13 +246,14 @@ impl<'a> ClusterModel<'a> {
             kafka_version: self.kafka_version,
             min_isr: self.min_isr,
             scope: self.scope,
+            readers: self.readers,
         }
     }
 
     /// Returns a copy that borrows the topics, so that a request can replace some facts.
     pub(crate) fn borrowed(&self) -> ClusterModel<'_> {
         ClusterModel {
-            totals: self.totals.clone(),
+            cache: self.cache.clone(),
             ..self.with_topics(self.topics.as_deref().map(Cow::Borrowed))
         }
     }
@@ -252,7 +263,7 @@ impl<'a> ClusterModel<'a> {
         if self.probe_topic.is_some() {
             topics.to_mut().remove_probe_topic();
         }
-        (self.topics, self.by_name, self.totals) = (Some(topics), Arc::default(), Arc::default());
+        (self.topics, self.by_name, self.cache) = (Some(topics), Arc::default(), Arc::default());
     }
 
     pub(crate) fn topics_with_probe(&self) -> Option<Cow<'_, ClusterState>> {
@@ -292,9 +303,14 @@ impl<'a> ClusterModel<'a> {
 
     /// Returns the brokers and rules for a call that needs a list of brokers, even an empty one.
     pub(crate) fn listed_brokers(&self) -> Result<&RuledCluster, Error> {
+        let expected = if self.topics.is_some() {
+            "the brokers, such as the output of kafka-cluster list-endpoints or kafka-broker-api-versions"
+        } else {
+            "the brokers"
+        };
         self.has_brokers
             .then_some(&self.cluster)
-            .ok_or_else(|| self.missing("brokers", Part::Brokers, "the brokers"))
+            .ok_or_else(|| self.missing("brokers", Part::Brokers, expected))
     }
 
     /// Returns the brokers and rules for a call that needs at least one broker.
@@ -329,7 +345,7 @@ impl<'a> ClusterModel<'a> {
 
     /// Returns the load of each broker. Only the first call walks the partitions.
     pub(crate) fn totals(&self) -> &Totals {
-        self.totals.get_or_init(|| {
+        self.cache.totals.get_or_init(|| {
             Totals::new(self.brokers(), self.topics(), self.sizes().unwrap_or(&NO_SIZES)).into()
         })
     }
@@ -370,8 +386,14 @@ impl<'a> ClusterModel<'a> {
             min_isr: self.min_isr,
             version: self.kafka_version,
             details: Some(&self.details),
-            totals: self.totals.get(),
+            totals: self.cache.totals.get(),
+            cache: None,
         }
+    }
+
+    /// Like [`known`](Self::known), for a caller that replaces none of the facts. `disks` has this cluster's capacities.
+    pub(crate) fn known_with_cache<'k>(&'k self, judge: &'k Judge<'k>, disks: &'k DiskLimits) -> Known<'k> {
+        Known { cache: Some(&self.cache), ..self.known(Some(judge), Some(disks)) }
     }
 
     pub(crate) fn groups(&self) -> &[Group] {

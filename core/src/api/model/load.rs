@@ -16,7 +16,7 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
-    formats::{Input, refused},
+    formats::{Input, Readers, refused},
     limits::MAX_NAME_BYTES,
     placement::CanarySpec,
     planning::place::checks::checked_rules,
@@ -115,7 +115,7 @@ impl ClusterModel<'static> {
         Self::default().changed(|facts| {
             inputs.into_iter().enumerate().try_for_each(|(index, text)| {
                 let field = format!("inputs[{index}]");
-                add_state(facts, read_any_text(&field, text)?, &field, index)
+                add_state(facts, read_any_text(&field, text, Readers::ALL)?, &field, index)
             })
         })
     }
@@ -125,13 +125,18 @@ impl ClusterModel<'static> {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
+        Self::from_value_with(request, Readers::ALL)
+    }
+
+    /// Like [`from_value`](Self::from_value), for a cluster that reads only these formats.
+    pub(crate) fn from_value_with(request: &Value, readers: &'static Readers) -> Result<Self, Error> {
         SIGNATURE.open(request, |object| {
             let inputs = object.get("inputs")?.map_or(Ok(Vec::new()), |field| inputs_in(&field))?;
-            Self::default().changed(|facts| {
+            Self::empty(readers).changed(|facts| {
                 for (index, field) in inputs.iter().enumerate() {
-                    add_state(facts, read_any(field)?, &field.path(), index)?;
+                    add_state(facts, read_any(field, readers)?, &field.path(), index)?;
                 }
-                add_arguments(facts, &object)?;
+                add_arguments(facts, &object, readers)?;
                 if inputs.is_empty()
                     && ![Part::Brokers, Part::Topics, Part::LogDirs].into_iter().any(|part| facts.has(part))
                     && facts.scope.explicit_sizes.is_none()
@@ -140,7 +145,7 @@ impl ClusterModel<'static> {
                 }
                 for (name, what) in [("racks", "a rack map"), ("pods", "a pod map")] {
                     if let Some(field) = object.get(name)? {
-                        add_labels(facts, name, &text_or_json(name, what, field.value())?)?;
+                        add_labels(facts, name, &text_or_json(name, what, field.value())?, readers)?;
                     }
                 }
                 if let Some(id) = object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)? {
@@ -192,7 +197,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns a format error, `BROKER_ID_NOT_REGISTERED`, or `INVALID_REQUEST` if the map contradicts the inputs.
     pub fn with_racks(self, map: &str) -> Result<Self, Error> {
-        self.changed(|facts| add_labels(facts, "racks", map))
+        self.changed(|facts| add_labels(facts, "racks", map, Readers::ALL))
     }
 
     /// Puts brokers in a pod. Other brokers keep their pods.
@@ -213,7 +218,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// As [`with_racks`](Self::with_racks).
     pub fn with_pods(self, map: &str) -> Result<Self, Error> {
-        self.changed(|facts| add_labels(facts, "pods", map))
+        self.changed(|facts| add_labels(facts, "pods", map, Readers::ALL))
     }
 
     /// Replaces the isolation rules with a canary rule.

@@ -8,14 +8,17 @@ use alloc::{
     vec,
     vec::Vec,
 };
-use once_cell::race::OnceBox;
 
 use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
     analysis::{FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, located, sizes_after},
+    api::request::{
+        inputs::{details_of_input, plan_or_nothing},
+        result_texts::{decoded_object, decoded_result},
+    },
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
-    formats::{check_rows, read_labels, rule_from},
+    formats::{Half, check_rows, read_labels, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
     state::{
@@ -71,13 +74,13 @@ impl ClusterModel<'_> {
         }
         let (rows, mut model) = (plan.rows(), self.projected(&plan, placed));
         // New partitions can leave too few measured, which changes the unit of the totals.
-        if let Some(totals) = self.totals.get().filter(|_| self.write_rates().is_none()) {
+        if let Some(totals) = self.cache.totals.get().filter(|_| self.write_rates().is_none()) {
             let mut totals = totals.clone();
             for name in rows.iter().map(|row| row.topic).collect::<BTreeSet<_>>() {
                 totals.add_topic(name, self.topic(name), self.sizes().unwrap_or(&NO_SIZES), -1);
                 totals.add_topic(name, model.topic(name), model.sizes().unwrap_or(&NO_SIZES), 1);
             }
-            model.totals = Arc::new(OnceBox::with_value(totals.into()));
+            model.cache = Arc::new(totals.into());
         }
         // Reports on the result show conflicting, ignored and broken rules themselves.
         if let Some(error) =
@@ -94,6 +97,23 @@ impl ClusterModel<'_> {
             model.other_notes.push(Note::new(NoteCode::ChangeRejected, message));
         }
         Ok(model)
+    }
+
+    /// Like [`after`](Self::after), for a plan as text in any format, as plain data, or in the result of a planner.
+    ///
+    /// # Errors
+    /// Returns the errors of [`after`](Self::after), or a format error.
+    pub fn after_value(&self, plan: &Value) -> Result<ClusterModel<'static>, Error> {
+        let plan = &*decoded_result("plan", plan)?;
+        let top = Top::new("plan", plan);
+        let half = matches!(plan, Value::Text(_)).then_some(Half::Proposed);
+        let (details, is_empty) = details_of_input(&top.field())?;
+        let plan = if is_empty {
+            Plan::default()
+        } else {
+            plan_or_nothing(&top.field(), half, &mut Vec::new(), self.readers)?
+        };
+        self.after_with(&plan, &details)
     }
 
     /// Like [`after_with`](Self::after_with), for a change that has been checked.
@@ -162,6 +182,7 @@ impl ClusterModel<'_> {
 
     /// Like [`adopt`](Self::adopt), for a choice as plain data.
     pub(crate) fn adopt_value(&self, choice: &Value) -> Result<ClusterModel<'static>, Error> {
+        let choice = &*decoded_object("choice", choice)?;
         let top = Top::new("choice", choice);
         let expected = || top.field().expected(format_args!("one of the choices of a result of recommend"));
         let pods = choice.text_at("podsJson").ok_or_else(expected)?;

@@ -9,7 +9,7 @@ use crate::{
         place::rules_from,
     },
     error::{Error, ErrorCode},
-    formats::{Format, Hints, Input, is_cluster, read_input, read_labels, read_quorum, read_text, refused},
+    formats::{Format, Hints, Input, Readers, is_cluster, refused},
     placement::IsolationRules,
     planning::place::checks::checked_rules,
     state::{ClusterFacts, Marks, Origin, Overrides, Part, Quorum, Rank, Subject},
@@ -33,22 +33,22 @@ const ARGUMENTS: [(&str, &[Subject]); 6] = [
 const OVERRIDES: [&str; 4] = ["canary", "rules", "rackAware", "minInsyncReplicas"];
 
 /// Reads an input of any kind, including the records of the rule topic.
-pub(crate) fn read_any(field: &Field<'_>) -> Result<Input, Error> {
+pub(crate) fn read_any(field: &Field<'_>, readers: &Readers) -> Result<Input, Error> {
     match field.value() {
-        Value::Text(text) => read_any_text(&field.path(), text),
+        Value::Text(text) => read_any_text(&field.path(), text, readers),
         value if value.at("records").and(value.at("end")).is_some() => read_log(field),
-        _ => read_input(field, Hints::default()),
+        _ => readers.input(field, Hints::default()),
     }
 }
 
 /// Like [`read_any`], for a text that `source` names.
-pub(crate) fn read_any_text(source: &str, text: &str) -> Result<Input, Error> {
+pub(crate) fn read_any_text(source: &str, text: &str, readers: &Readers) -> Result<Input, Error> {
     let json = text.trim_start_matches('\u{feff}');
     // No other format begins with one of these fields.
     if opens_json(json) && matches!(json.split('"').nth(1), Some("records" | "end")) {
         return read_log(&Top::of_text(source, &Value::from_json(source, json)?).field());
     }
-    read_text(source, text, Hints::default())
+    (readers.text)(source, text, Hints::default())
 }
 
 fn read_log(field: &Field<'_>) -> Result<Input, Error> {
@@ -85,20 +85,24 @@ pub(super) fn has_arguments(object: &Object<'_>) -> Result<bool, Error> {
 }
 
 /// Merges the arguments of a call.
-pub(super) fn add_arguments(facts: &mut ClusterFacts<'_>, object: &Object<'_>) -> Result<(), Error> {
+pub(super) fn add_arguments(
+    facts: &mut ClusterFacts<'_>,
+    object: &Object<'_>,
+    readers: &Readers,
+) -> Result<(), Error> {
     // A bad number is reported before a large input is parsed.
     min_isr_in(object)?;
-    add_parts(facts, object, &ARGUMENTS)?;
+    add_parts(facts, object, &ARGUMENTS, readers)?;
     // A cluster that stands for a plan brings its rule, if there is no other.
     if let Some(plan) =
         object.get("plan")?.filter(|it| !facts.snapshot.settings.has_rules() && is_cluster(it.value()))
     {
-        let read = read_input(&plan, Hints::default())?.take_facts();
+        let read = readers.input(&plan, Hints::default())?.take_facts();
         if read.snapshot.settings.has_rules() {
             facts.merge(read, Rank::Argument(&[]))?;
         }
     }
-    add_overrides(facts, object)
+    add_overrides(facts, object, readers)
 }
 
 /// Merges these arguments. A value that is given for several of them is read once.
@@ -106,6 +110,7 @@ pub(crate) fn add_parts(
     facts: &mut ClusterFacts<'_>,
     object: &Object<'_>,
     arguments: &[(&'static str, &[Subject])],
+    readers: &Readers,
 ) -> Result<(), Error> {
     let mut given: Vec<(Field<'_>, Vec<Subject>)> = Vec::new();
     for (name, subjects) in arguments {
@@ -117,10 +122,11 @@ pub(crate) fn add_parts(
         }
     }
     for (field, subjects) in given {
-        let read = read_argument(&field, subjects.first().copied(), object.flag_or("allowEmpty", false)?)?;
+        let read =
+            read_argument(&field, subjects.first().copied(), object.flag_or("allowEmpty", false)?, readers)?;
         if subjects.contains(&Subject::Part(Part::Brokers)) && !read.has(Part::Brokers) {
             // The reader of brokers names what the value holds instead.
-            read_input(&object.required("brokers", "the brokers")?, Hints::of(Part::Brokers))?;
+            readers.input(&object.required("brokers", "the brokers")?, Hints::of(Part::Brokers))?;
         }
         facts.merge(read, Rank::Argument(&subjects))?;
     }
@@ -131,6 +137,7 @@ fn read_argument(
     field: &Field<'_>,
     subject: Option<Subject>,
     allow_empty: bool,
+    readers: &Readers,
 ) -> Result<ClusterFacts<'static>, Error> {
     let (value, mut facts) = (field.value(), ClusterFacts::default());
     match (subject, value) {
@@ -138,19 +145,19 @@ fn read_argument(
             facts.topics.get_or_insert_default();
         }
         (Some(Subject::Part(part)), _) => {
-            facts = read_input(field, Hints::of(part))?.take_facts();
+            facts = readers.input(field, Hints::of(part))?.take_facts();
             // A program that passes objects as the topics says that they are all.
             if part == Part::Topics && !matches!(value, Value::Text(_)) && !is_cluster(value) {
                 facts.scope.topics = Origin::Data;
             }
         }
-        _ if is_cluster(value) => facts = read_input(field, Hints::default())?.take_facts(),
-        (Some(Subject::Quorum), Value::Map(_)) => facts = quorum_in(field)?,
+        _ if is_cluster(value) => facts = readers.input(field, Hints::default())?.take_facts(),
+        (Some(Subject::Quorum), Value::Map(_)) => facts = quorum_in(field, readers)?,
         (Some(Subject::Quorum), Value::Text(text)) if text.trim_start().starts_with('{') => {
-            facts = quorum_in(field)?;
+            facts = quorum_in(field, readers)?;
         }
         (Some(Subject::Quorum), Value::Text(text)) if text.trim().contains(['\n', ':']) => {
-            facts = read_quorum(&field.path(), text)?;
+            facts = (readers.quorum)(&field.path(), text)?;
         }
         (Some(Subject::Quorum), _) => facts.snapshot.quorum = Some(Quorum::new(ids_from_input(field)?)),
         _ => facts.pending.overrides.kafka_version = Some(version_from_text(field)?.to_string()),
@@ -159,16 +166,22 @@ fn read_argument(
 }
 
 /// Reads a client's description of the quorum.
-fn quorum_in(field: &Field<'_>) -> Result<ClusterFacts<'static>, Error> {
-    let read = read_input(field, Hints::default()).ok().filter(|input| input.facts.snapshot.quorum.is_some());
+fn quorum_in(field: &Field<'_>, readers: &Readers) -> Result<ClusterFacts<'static>, Error> {
+    let read =
+        readers.input(field, Hints::default()).ok().filter(|input| input.facts.snapshot.quorum.is_some());
     Ok(read
         .ok_or_else(|| field.expected(format_args!("a list of broker ids, or a description of the quorum")))?
         .take_facts())
 }
 
 /// Merges the argument `racks` or `pods`. A rule in `server.properties` comes with its pods.
-pub(crate) fn add_labels(facts: &mut ClusterFacts<'_>, name: &str, text: &str) -> Result<(), Error> {
-    let (labels, mut read) = read_labels(name, text)?;
+pub(crate) fn add_labels(
+    facts: &mut ClusterFacts<'_>,
+    name: &str,
+    text: &str,
+    readers: &Readers,
+) -> Result<(), Error> {
+    let (labels, mut read) = (readers.labels)(name, text)?;
     let has_rule = name == "pods" && !read.scope.is_snapshot();
     if name == "pods" {
         read.pending.pods.push(labels);
@@ -181,14 +194,18 @@ pub(crate) fn add_labels(facts: &mut ClusterFacts<'_>, name: &str, text: &str) -
 }
 
 /// Merges `canary`, `rules`, `rackAware`, `minInsyncReplicas`, `retiring` and `demoted`. A cluster may stand for the rules.
-pub(crate) fn add_overrides(facts: &mut ClusterFacts<'_>, object: &Object<'_>) -> Result<(), Error> {
+pub(crate) fn add_overrides(
+    facts: &mut ClusterFacts<'_>,
+    object: &Object<'_>,
+    readers: &Readers,
+) -> Result<(), Error> {
     let (canary, rules, mut read) = (object.get("canary")?, object.get("rules")?, ClusterFacts::default());
     read.pending.overrides = match canary.into_iter().chain(rules).find(|field| is_cluster(field.value())) {
         Some(field) if canary.is_some() && rules.is_some() => {
             let what = format_args!("a cluster supplies all rules; give only one of canary and rules");
             return Err(field.error(ErrorCode::InvalidRequest, what));
         }
-        Some(field) => Overrides { rules: rules_in(&field)?, ..settings_in(object)? },
+        Some(field) => Overrides { rules: rules_in(&field, readers)?, ..settings_in(object)? },
         None => overrides_in(object)?,
     };
     let ids = |name| object.get(name)?.as_ref().map_or(Ok(Vec::new()), ids_from_input);
@@ -216,11 +233,11 @@ fn min_isr_in(object: &Object<'_>) -> Result<Option<u32>, Error> {
 }
 
 /// Returns the rules of a cluster that is given as `canary` or `rules`, or `None` for other input.
-pub(crate) fn rules_in(field: &Field<'_>) -> Result<Option<IsolationRules>, Error> {
+pub(crate) fn rules_in(field: &Field<'_>, readers: &Readers) -> Result<Option<IsolationRules>, Error> {
     if !is_cluster(field.value()) {
         return Ok(None);
     }
-    let settings = read_input(field, Hints::default())?.facts.snapshot.settings;
+    let settings = readers.input(field, Hints::default())?.facts.snapshot.settings;
     if settings.has_rules() {
         return Ok(Some(settings.rules));
     }
@@ -232,7 +249,7 @@ pub(crate) fn rules_in(field: &Field<'_>) -> Result<Option<IsolationRules>, Erro
 pub(super) fn check_rules(facts: &ClusterFacts<'_>, object: &Object<'_>) -> Result<(), Error> {
     let is_given = object.has("canary")? || object.has("rules")?;
     check_has_brokers(
-        facts.has(Part::Brokers),
+        facts.has(Part::Brokers) || facts.implies_brokers(),
         facts.pending.overrides.rules.as_ref().filter(|_| is_given),
         object,
     )

@@ -4,9 +4,10 @@ use alloc::string::String;
 
 use super::cluster::ClusterModel;
 use crate::{
+    error::Error,
     formats::{Record, facts_json},
     state::{ClusterFacts, Fact, Origin, Part, Unknown},
-    value::NoteCode,
+    value::{NoteCode, Top, Value},
 };
 
 impl ClusterModel<'_> {
@@ -34,6 +35,11 @@ impl ClusterModel<'_> {
             facts.redact();
         }
         facts_json(&facts, record)
+    }
+
+    /// Like [`to_json`](Self::to_json), with `redact` as plain data.
+    pub(crate) fn to_json_value(&self, redact: &Value) -> Result<String, Error> {
+        Ok(self.to_json(!redact.is_null() && Top::new("redact", redact).field().flag()?))
     }
 
     /// Returns a snapshot on which every call gives exactly this cluster's results, with all notes. It has the latest

@@ -10,7 +10,7 @@ use super::{
     wanted::{NewTopic, Wanted, growth, partition_count},
 };
 use crate::{
-    analysis::{Ledger, Proposal, sizes_or_directories},
+    analysis::{Proposal, sizes_or_directories},
     api::{model::cluster::ClusterModel, plan_checks::validate::Validation, request::place::partitions_in},
     error::{Error, ErrorCode},
     formats::{expected_bytes_in, is_cluster, refused, topic_name},
@@ -127,7 +127,7 @@ impl ClusterModel<'_> {
         let known: Vec<_> = topics.iter().map(with_bytes).collect();
         self.cluster.judged(|judge| {
             let totals = self.totals();
-            let ledger = Ledger::new(if totals.is_in_sync() { &none } else { current }, sizes, &limits);
+            let ledger = self.known_with_cache(judge, &limits).ledger();
             let rules = &self.cluster.rules;
             place_balanced(
                 request,
@@ -207,6 +207,12 @@ impl ClusterModel<'_> {
     /// Returns their errors, with the field path.
     pub fn place_value(&self, name: &str, request: &Value) -> Result<Placement, Error> {
         self.place_value_using(name, request, Placers::CURRENT)
+    }
+
+    /// Like `place` on plain data, but always shows the check. JavaScript calls this when it first reads the verdict of
+    /// a bare request.
+    pub(crate) fn checked_place(&self, request: &Value) -> Result<Placement, Error> {
+        Ok(Placement { shows_check: true, ..self.place_value("place", request)? })
     }
 
     pub(crate) fn place_value_using(

@@ -83,12 +83,13 @@ impl ClusterModel<'_> {
         let (mut files, mut wanted) = (TopicFiles::default(), Vec::new());
         for item in items {
             if TopicFiles::is_file(item.value()) {
-                wanted.extend(files.read(&item)?.into_iter().map(Wanted::Desired));
+                wanted
+                    .extend((self.readers.topics_file)(&mut files, &item)?.into_iter().map(Wanted::Desired));
             } else {
                 wanted.push(Wanted::Placed(self.new_topic_from(&item, defaults)?));
             }
         }
-        notes.extend(files.finish()?);
+        notes.extend((self.readers.finish_files)(&files)?);
         Ok(wanted)
     }
 

@@ -13,7 +13,7 @@ use crate::{
     },
     cluster::Broker,
     error::{Error, count_of, listed},
-    formats::Half,
+    formats::{Half, Readers},
     setter::setter,
     state::{Part, Settings, TopicId, rules_text},
     value::{Note, NoteCode, Value},
@@ -94,7 +94,7 @@ impl DiffRequest {
             let mut notes = Vec::new();
             let mut read = |name, what, half| {
                 let field = object.required(name, what)?;
-                let (assignment, facts) = assignment_from(&field, half)?;
+                let (assignment, facts) = assignment_from(&field, half, Readers::ALL)?;
                 notes.extend(facts.notes.collect(&[Part::Topics]));
                 Ok::<_, Error>((assignment, facts.scope.is_snapshot().then_some(facts.snapshot.settings)))
             };

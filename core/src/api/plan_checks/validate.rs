@@ -191,7 +191,7 @@ impl ClusterModel<'_> {
         let has_implied_topics =
             self.scope.has_implied_topics && !matches!(change.disks, DiskUse::AfterBatches(_));
         let (mut causes, Review { mut findings, not_checked, disks }) = self.cluster.judged(|judge| {
-            let known = Known { has_implied_topics, ..self.known(Some(judge), Some(&limits)) };
+            let known = Known { has_implied_topics, ..self.known_with_cache(judge, &limits) };
             let mut review = Review::of(change, &known)?;
             Ok((review.causes(known.judge), review))
         })?;

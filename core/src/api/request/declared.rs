@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::object::requested;
+use super::{object::requested, result_texts::with_decoded_results};
 use crate::{
     error::Error,
     value::{Object, Value},
@@ -43,7 +43,7 @@ impl Signature {
         read: impl FnOnce(Object<'_>) -> Result<T, Error>,
     ) -> Result<T, Error> {
         let names: Vec<_> = self.fields().map(|field| field.name).collect();
-        requested(request, self.what, &[&names], read)
+        requested(&*with_decoded_results(request)?, self.what, &[&names], read)
     }
 }
 

@@ -11,7 +11,7 @@ use crate::{
     error::{Error, ErrorCode},
     execute::{RuleLog, SavedPlan},
     formats::{
-        Half, Hints, Note, SAVED_PLAN, goal_from, own_json, parse_broker_list, parse_topics_to_move,
+        Half, Hints, Note, Readers, SAVED_PLAN, goal_from, own_json, parse_broker_list, parse_topics_to_move,
         part_of_result, placement_details_from, plan_from, read_input, reject_empty, topic_name,
         topics_to_move_from,
     },
@@ -77,7 +77,16 @@ pub(crate) fn plan_from_input(
     half: Option<Half>,
     notes: &mut Vec<Note>,
 ) -> Result<Plan, Error> {
-    let (read, facts) = assignment_from(field, half)?;
+    read_plan(field, half, notes, Readers::ALL)
+}
+
+fn read_plan(
+    field: &Field<'_>,
+    half: Option<Half>,
+    notes: &mut Vec<Note>,
+    readers: &Readers,
+) -> Result<Plan, Error> {
+    let (read, facts) = assignment_from(field, half, readers)?;
     notes.extend(facts.notes.collect(&[Part::Topics]));
     Ok(match read {
         StateOrPlan::Plan(plan) => plan,
@@ -89,6 +98,7 @@ pub(crate) fn plan_from_input(
 pub(crate) fn assignment_from(
     field: &Field<'_>,
     half: Option<Half>,
+    readers: &Readers,
 ) -> Result<(StateOrPlan, ClusterFacts<'static>), Error> {
     let mut hints = Hints { half, ..Hints::default() };
     if !matches!(field.value(), Value::Text(_)) {
@@ -104,7 +114,7 @@ pub(crate) fn assignment_from(
         }
         hints.part = Some(Part::Topics);
     }
-    let (path, mut input) = (field.path(), read_input(field, hints)?);
+    let (path, mut input) = (field.path(), readers.input(field, hints)?);
     let plan = input.take_plan(&path)?;
     let mut facts = input.take_facts();
     Ok((plan.map_or_else(|| StateOrPlan::State(take_topics(&mut facts)), StateOrPlan::Plan), facts))
@@ -115,13 +125,14 @@ pub(crate) fn plan_or_nothing(
     field: &Field<'_>,
     half: Option<Half>,
     notes: &mut Vec<Note>,
+    readers: &Readers,
 ) -> Result<Plan, Error> {
     check_not_withheld(field)?;
     let plan = field.value().at("plan").unwrap_or(field.value());
     if half.is_none() && matches!(plan.at("partitions"), Some(Value::List(rows)) if rows.is_empty()) {
         return Ok(Plan::default());
     }
-    plan_from_input(field, half, notes)
+    read_plan(field, half, notes, readers)
 }
 
 /// Reads the details of a placement or saved plan, and returns whether it is one that has nothing to create.
@@ -142,7 +153,7 @@ pub(crate) fn details_of_input(field: &Field<'_>) -> Result<(PlacementDetails, b
         Ok((details, is_empty))
     };
     match field.value() {
-        Value::Text(text) if text.contains("\"seed\"") || text.contains(SAVED_PLAN) || has_goal(text) => {
+        Value::Text(text) if text.contains("\"seed\"") || text.contains(SAVED_PLAN) => {
             let path = field.path();
             read(&Top::of_text(&path, &own_json(&path, text).unwrap_or(Value::Null)).field())
         }
@@ -150,23 +161,12 @@ pub(crate) fn details_of_input(field: &Field<'_>) -> Result<(PlacementDetails, b
     }
 }
 
-/// Returns whether a text may be the result of a planner that has a goal.
-fn has_goal(text: &str) -> bool {
-    text.contains("\"goal\"") && text.contains("\"rollback\"")
-}
-
-/// Reads the goal of a planner's result, as data or text. Any other input has none.
+/// Reads the goal of a planner's result. Any other input has none.
 pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
-    match field.value() {
-        Value::Text(text) if has_goal(text) => {
-            let path = field.path();
-            goal_of_result(&Top::of_text(&path, &own_json(&path, text).unwrap_or(Value::Null)).field())
-        }
-        value if value.at("rollback").is_some() => {
-            field.open_object("a result")?.get("goal")?.as_ref().map_or(Ok(PlanGoal::NONE), goal_from)
-        }
-        _ => Ok(PlanGoal::NONE),
+    if field.value().at("rollback").is_none() {
+        return Ok(PlanGoal::NONE);
     }
+    field.open_object("a result")?.get("goal")?.as_ref().map_or(Ok(PlanGoal::NONE), goal_from)
 }
 
 /// Reads topic names: a list, or a topics-to-move file.

@@ -7,4 +7,5 @@ pub(super) mod inputs;
 pub(super) mod object;
 pub(super) mod parts;
 pub(super) mod place;
+pub(super) mod result_texts;
 pub(super) mod what_if;

@@ -3,7 +3,8 @@
 use super::declared::{Declared, fields};
 
 pub(crate) const BROKERS: &[Declared] = fields! {
-    /// The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+    /// The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or
+    /// kcat's metadata.
     brokers: "brokers",
 };
 

@@ -6,6 +6,7 @@ mod data;
 mod document;
 mod input;
 mod name_map;
+mod readers;
 mod results;
 mod several;
 mod snapshot;
@@ -22,6 +23,7 @@ pub use document::{BrokersText, Document, parse_brokers, read_document};
 pub(crate) use input::{Hints, Input};
 pub use name_map::parse_name_map;
 pub(crate) use name_map::read_labels;
+pub(crate) use readers::Readers;
 pub(crate) use results::{
     brokers_from_data, notes_of_result, part_of_result, reject_empty, topics_from_data,
 };
@@ -30,7 +32,6 @@ pub(crate) use snapshot::{missing_part, unknown_from};
 pub(crate) use snapshot_writer::SnapshotData;
 pub use snapshot_writer::snapshot_json;
 pub(crate) use snapshot_writer::{Record, facts_json};
-pub(crate) use supplement::read_quorum;
 pub(crate) use texts::read_text;
 pub(crate) use values::{is_cluster, read_input};
 pub use yaml::yaml_as_json;

@@ -25,14 +25,14 @@ use crate::{
         records::{broker_id_key, name_from},
         server_properties::server_properties,
         text::{
-            invalid, is_file_name, is_yaml, kind_of_json, kind_of_text,
+            invalid, is_file_name, is_yaml, kind_of_json, kind_of_text, needs_full_entry,
             table::{POD, RACK, Table},
             unexpected,
         },
     },
     limits::{MAX_BROKERS, MAX_JSON_BYTES},
     state::{ClusterFacts, Labels, Part},
-    value::{Field, Top, Value, checked_text, quoted},
+    value::{Field, Top, Value, checked_text, opens_json, quoted},
 };
 
 /// Reads a map from broker id to rack or pod name, with `None` for a broker that has none. `source` names the input in
@@ -53,6 +53,17 @@ pub(crate) fn read_labels(source: &str, text: &str) -> Result<(Labels, ClusterFa
     })
 }
 
+/// Like [`read_labels`], for only a snapshot or JSON.
+pub(super) fn read_json_labels(source: &str, text: &str) -> Result<(Labels, ClusterFacts<'static>), Error> {
+    if is_snapshot(text) {
+        return with_labels(source, read_snapshot(source, text)?);
+    }
+    if !opens_json(checked_text(source, text, MAX_JSON_BYTES)?.trim_start()) {
+        return Err(needs_full_entry(source, kind_of_text(text)));
+    }
+    Ok((labels_in(source, text)?, ClusterFacts::default()))
+}
+
 fn labels_and_facts(source: &str, text: &str) -> Result<(Labels, ClusterFacts<'static>), Error> {
     let facts = if is_snapshot(text) {
         Some(read_snapshot(source, text)?)
@@ -62,6 +73,11 @@ fn labels_and_facts(source: &str, text: &str) -> Result<(Labels, ClusterFacts<'s
         server_properties(source, plain)?.map_or_else(in_table, |facts| Ok(Some(facts)))?
     };
     let Some(facts) = facts else { return Ok((labels_in(source, text)?, ClusterFacts::default())) };
+    with_labels(source, facts)
+}
+
+/// Returns the racks or pods of the brokers that these facts list, with the facts.
+fn with_labels(source: &str, facts: ClusterFacts<'static>) -> Result<(Labels, ClusterFacts<'static>), Error> {
     let brokers = facts
         .snapshot
         .brokers

@@ -61,7 +61,7 @@ impl Supplement {
 }
 
 /// Reads a text that must show the quorum.
-pub(crate) fn read_quorum(source: &str, text: &str) -> Result<ClusterFacts<'static>, Error> {
+pub(super) fn read_quorum(source: &str, text: &str) -> Result<ClusterFacts<'static>, Error> {
     let found = Supplement::take(source, text)?.filter(|found| found.facts.snapshot.quorum.is_some());
     let expected = "the ids of the voters, or the output of kafka-metadata-quorum describe";
     found.map(|found| found.facts).ok_or_else(|| unexpected(source, kind_of_text(text), expected))

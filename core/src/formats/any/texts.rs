@@ -9,7 +9,7 @@ use super::{
     input::{Hints, Input},
     name_map::{is_name_map, labels_in},
     several::read_several,
-    snapshot::{after_first_key, opens_snapshot, read_snapshot},
+    snapshot::{after_first_key, is_snapshot, opens_snapshot, read_snapshot},
     supplement::Supplement,
     yaml::{as_last_resort, likelier},
 };
@@ -24,8 +24,8 @@ use crate::{
         parse_reassignment, parse_replica_assignment, parse_zookeeper,
         server_properties::server_properties,
         text::{
-            Format, Joined, SERVER_PROPERTIES, Wanted, as_printed, json_alone, kind_of_text, outputs,
-            read_as, refused, table::Table,
+            Format, Joined, SERVER_PROPERTIES, Wanted, as_printed, json_alone, kind_of_text,
+            needs_full_entry, outputs, read_as, refused, table::Table,
         },
         topicctl, topics_to_move,
     },
@@ -41,6 +41,33 @@ pub(crate) fn read_text(source: &str, text: &str, hints: Hints) -> Result<Input,
         let Some(json) = as_last_resort(source, text) else { return Err(first) };
         json.and_then(|json| read(&json)).map_err(|error| likelier(text, first, error))
     })?;
+    with_valid_brokers(source, input, hints)
+}
+
+/// Like [`read_text`], for only a snapshot, a pod map, or JSON that a client has written.
+pub(super) fn read_json_text(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
+    let input = if is_snapshot(text) {
+        snapshot_input(source, text)?
+    } else {
+        let text = checked_text(source, text, MAX_TEXT_BYTES)?;
+        let format = Format::of(text);
+        let mut input = None;
+        if opens_json(text.trim_start()) && matches!(format, None | Some(Format::State | Format::Brokers)) {
+            input = read_json(source, text, format, hints)?;
+        }
+        input.ok_or_else(|| {
+            syntax_error(source, text).unwrap_or_else(|| needs_full_entry(source, kind_of_text(text)))
+        })?
+    };
+    with_valid_brokers(source, input.with_part(source, hints)?, hints)
+}
+
+fn snapshot_input(source: &str, text: &str) -> Result<Input, Error> {
+    Ok(Input::whole(Format::Snapshot, Format::Snapshot.what(), read_snapshot(source, text)?))
+}
+
+/// Rejects a listing of brokers that is empty or repeats an id.
+fn with_valid_brokers(source: &str, input: Input, hints: Hints) -> Result<Input, Error> {
     let is_listing = hints.part == Some(Part::Brokers) || input.format == Format::Brokers && !input.is_whole;
     if let Some(brokers) = input.facts.snapshot.brokers.as_ref().filter(|_| is_listing) {
         if brokers.is_empty() && input.format != Format::Snapshot {
@@ -64,7 +91,7 @@ fn detect(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
         return Ok(input.with_notes([note].into(), hints));
     }
     if hints.format.is_none_or(|format| format == Format::Snapshot) && opens_snapshot(text) {
-        return Ok(Input::whole(Format::Snapshot, Format::Snapshot.what(), read_snapshot(source, text)?));
+        return snapshot_input(source, text);
     }
     // A list on one line can only be JSON, so its limit is known without the many passes that detect a format.
     let is_list =
@@ -158,7 +185,7 @@ fn read_format(
     }
     let format = match (format, hints.part) {
         (Some(Format::Snapshot), _) => {
-            return Ok(Input::whole(Format::Snapshot, Format::Snapshot.what(), read_snapshot(source, text)?));
+            return snapshot_input(source, text);
         }
         (Some(Format::LogDirs), None | Some(Part::Topics)) | (_, Some(Part::LogDirs)) => {
             let (sizes, disks) = parse_sizes(source, text, notes)?;
@@ -262,9 +289,7 @@ fn content_of(
 /// Returns the error for a text of no known format.
 fn unrecognized(source: &str, text: &str) -> Error {
     // A syntax error says more than that the format is unknown.
-    if (text.trim_start().starts_with('{') || text.trim_start().starts_with("[{"))
-        && let Err(error) = Value::from_json(source, text)
-    {
+    if let Some(error) = syntax_error(source, text) {
         return error;
     }
     let known: Vec<&str> = Format::readable().map(|(name, _)| name).collect();
@@ -276,6 +301,16 @@ fn unrecognized(source: &str, text: &str) -> Error {
         format_args!("this is {}; expected one of {known}", kind_of_text(text)),
         &quoted(first),
     )
+}
+
+/// Returns the error in a text that starts as JSON does.
+fn syntax_error(source: &str, text: &str) -> Option<Error> {
+    let start = text.trim_start();
+    if start.starts_with('{') || start.starts_with("[{") {
+        Value::from_json(source, text).err()
+    } else {
+        None
+    }
 }
 
 /// Reads a file of JSON.

@@ -16,8 +16,20 @@ use crate::{
     value::{Field, ToJson as _, Value, opens_json},
 };
 
+/// Reads a text, which the first argument names in errors.
+pub(crate) type TextReader = fn(&str, &str, Hints) -> Result<Input, Error>;
+
 /// Reads a text in any format, or plain data. If the hints name a part, the input must have it.
 pub(crate) fn read_input(field: &Field<'_>, hints: Hints) -> Result<Input, Error> {
+    read_input_with(field, hints, read_text)
+}
+
+/// Like [`read_input`], with this reader for texts and decoded files.
+pub(super) fn read_input_with(
+    field: &Field<'_>,
+    hints: Hints,
+    read_text: TextReader,
+) -> Result<Input, Error> {
     let (value, source) = (field.value(), field.path());
     let is_data = matches!(value, Value::List(_) | Value::Map(_));
     let text = match value.text_at("snapshot").filter(|_| value.at("inputs").is_some()) {

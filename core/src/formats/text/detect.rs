@@ -151,6 +151,11 @@ fn of_json(text: &str) -> Option<Format> {
     of_keys(&Keys::of(text))
 }
 
+/// Returns whether a JSON object has all keys of one of these sets, which are written as in [`OBJECTS`].
+pub(crate) fn has_keys(text: &str, sets: &str) -> bool {
+    Keys::of(text).fit(sets)
+}
+
 /// What the top of a list has in its objects, and what the text then is: the first that fits.
 const LISTS: [(&str, Format); 3] = [
     ("ID topic", Format::TopicctlPartitions),

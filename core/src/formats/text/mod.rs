@@ -35,6 +35,7 @@ pub(super) mod table;
 mod topic_lines;
 
 pub(super) use broker_lines::{BrokerLines, rack_in};
+pub(crate) use detect::has_keys;
 pub(super) use detect::{
     EndpointColumns, endpoints_heading, is_server_properties, rpk_brokers_heading, shown_node,
 };
@@ -49,7 +50,7 @@ pub(super) use json_file::{
 pub(super) use json_pieces::{Piece, json_pieces};
 pub(super) use line::{Line, Skipped, broker_ids};
 pub(super) use other_kind::{
-    SERVER_PROPERTIES, is_file_name, kind_of_json, kind_of_text, no_such_line, unexpected,
+    SERVER_PROPERTIES, is_file_name, kind_of_json, kind_of_text, needs_full_entry, no_such_line, unexpected,
 };
 pub(super) use other_tools::{is_node_pool_heading, is_yaml};
 pub(super) use outputs::{Output, is_prompt, outputs};

@@ -20,6 +20,15 @@ pub(crate) fn unexpected(source: &str, kind: &str, expected: &str) -> Error {
     refused(source, ErrorCode::UnexpectedFormat, what, &kind)
 }
 
+/// Returns the error of `podstripe/create` for an input that it has no reader for.
+pub(crate) fn needs_full_entry(source: &str, kind: &str) -> Error {
+    let what = format_args!(
+        "this is {kind}; podstripe/create reads only snapshots, and the results of admin clients as objects or JSON. \
+         For other input, import from \"podstripe\""
+    );
+    refused(source, ErrorCode::UnexpectedFormat, what, &kind)
+}
+
 /// The error that a text has no line of the kind that was asked for.
 pub(crate) fn no_such_line(source: &str, text: &str, expected: &str) -> Error {
     let kind = if opens_json(text) { "JSON" } else { kind_of_text(text) };

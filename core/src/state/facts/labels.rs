@@ -6,7 +6,7 @@ use super::types::{ClusterFacts, Labels};
 use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode, listed, named, refused},
-    state::{Fact, ids_where},
+    state::{Fact, Part, ids_where, unknown_broker},
     value::{Note, NoteCode, quoted},
 };
 
@@ -17,6 +17,31 @@ impl Labels {
 }
 
 impl ClusterFacts<'_> {
+    /// Returns whether no input lists the brokers, but the topics and a map of racks or pods together name them.
+    pub(crate) fn implies_brokers(&self) -> bool {
+        let has_map = self.pending.racks.is_some() || !self.pending.pods.is_empty();
+        has_map && !self.has(Part::Brokers) && self.has(Part::Topics)
+    }
+
+    /// Lists the brokers that hold a replica or are in a map, if no input lists any. They count as a list of ids does.
+    pub(crate) fn add_implied_brokers(&mut self) {
+        if !self.implies_brokers() {
+            return;
+        }
+        let mut ids = BTreeSet::<BrokerId>::new();
+        for topic in self.topics.iter().flat_map(|state| &state.topics) {
+            ids.extend(topic.partitions.iter().flat_map(|partition| &partition.replicas));
+        }
+        for map in self.pending.racks.iter().chain(&self.pending.pods) {
+            ids.extend(map.names.keys());
+        }
+        self.snapshot.brokers = Some(ids.into_iter().map(unknown_broker).collect());
+        (self.scope.hides_fenced, self.scope.hides_cordoned) = (true, true);
+        let message = "no input lists the brokers, so they are those that hold a replica or are in a map, and all \
+                       count as running; add the output of kafka-cluster list-endpoints or kafka-broker-api-versions";
+        self.notes.of(Part::Brokers).push(Note::new(NoteCode::FencedBrokersMissing, message));
+    }
+
     /// Returns the brokers that a map applies to. It may name others only if the list omits stopped brokers, or if
     /// `is_lenient`.
     fn labelled(&mut self, field: &str, map: &Labels, is_lenient: bool) -> Result<&mut [Broker], Error> {

@@ -1,0 +1,7 @@
+import { withClusters } from "../cluster.js";
+import { instance } from "../instance.js";
+import * as glue from "./podstripe_create.js";
+
+const creator = instance(glue);
+export const { initSync, once } = creator;
+export const api = withClusters(creator.api, creator.reserve);
