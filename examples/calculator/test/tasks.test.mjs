@@ -130,6 +130,9 @@ test("several topics are placed as a topics file is, and a mistake blocks the ex
   assert.equal(String(await saved(page, "Download plan.json")), plan);
   await page.getByLabel("Client", { exact: true }).selectOption("@platformatic/kafka");
   await page.getByText("takes one set of configs per call").waitFor();
+  // Python's clients cannot encode a partition number that is a string.
+  await page.getByLabel("Client", { exact: true }).selectOption("kafka-python");
+  assert.match(await copied(page, "Copy client call"), /"assignments":\{0:\[[\d,]+\],1:\[.*"configs":\{"a":"1"\}/);
   await close();
 });
 

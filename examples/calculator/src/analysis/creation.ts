@@ -38,7 +38,8 @@ export interface Exports {
   calls: Record<string, { argument?: string; fault?: string }>;
 }
 
-const CLIENTS = ["kafkajs", "@platformatic/kafka", "kafka-python", "confluent-kafka", "aiokafka"];
+const PYTHON_CLIENTS = ["kafka-python", "confluent-kafka", "aiokafka"];
+const CLIENTS = ["kafkajs", "@platformatic/kafka", ...PYTHON_CLIENTS];
 
 export function created(cluster: Cluster): Created {
   const subject = current(cluster);
@@ -129,7 +130,9 @@ function exportsOf(subject: Subject, placement: Placement): Exports {
   const method = isGrowth(placement) ? "createPartitions" : "createTopics";
   const callOf = (client: string): Exports["calls"][string] => {
     try {
-      return { argument: JSON.stringify(toClientCall(placement, client, method)) };
+      const json = JSON.stringify(toClientCall(placement, client, method));
+      // Python's clients take an assignment by partition number, and the keys of JSON are strings.
+      return { argument: PYTHON_CLIENTS.includes(client) ? json.replaceAll(/"(\d+)":\[/g, "$1:[") : json };
     } catch (fault) {
       if (fault instanceof PlacementError) return { fault: fault.message.replace(/^client: /, "") };
       throw fault;

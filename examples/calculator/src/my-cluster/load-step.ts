@@ -76,7 +76,7 @@ function missingFacts(inventory: Inventory): TemplateResult {
       `Referenced by topics but missing from the broker list: ${unlistedBrokers.join(", ")}.`,
     !listsTopics && "The topics are unknown: paste the output of kafka-topics --describe.",
     inventory.topicsWithoutMinIsr > 0 &&
-      `min.insync.replicas is unknown for ${counted(inventory.topicsWithoutMinIsr, "topic")}: set it in step 2.`,
+      `min.insync.replicas is unknown for ${counted(inventory.topicsWithoutMinIsr, "topic")}: paste the output of kafka-configs --describe. Tasks that move replicas also let you enter it.`,
     inventory.rules.length === 0 &&
       brokers.some(({ pod }) => pod) &&
       "The input has pods, but no rule: add podstripe.toml, or check the rule above.",

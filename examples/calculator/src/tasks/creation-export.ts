@@ -71,7 +71,9 @@ export class CreationExport {
         ${
           argument === undefined
             ? html`<p class="fault">${fault}</p>`
-            : html`<p class="faint">The argument of its ${method} call, as JSON:</p>
+            : html`<p class="faint">
+                  The argument of its call to ${method === "createTopics" ? "create topics" : "add partitions"}:
+                </p>
                 ${copyable("Client call", argument)}`
         }
       </section>
