@@ -33,7 +33,7 @@ function agreed(call) {
 
 /** Returns a generated snapshot with pods, and with a stopped broker for every third seed. */
 function generated(seed) {
-  const snapshot = JSON.parse(largeCluster(full.place, { brokers: 6 + 3 * seed, topics: 5 + seed }));
+  const snapshot = JSON.parse(largeCluster(full.place, { brokers: 9 + 3 * seed, topics: 5 + seed }));
   for (const broker of snapshot.brokers) broker.pod = broker.id < 3 ? "canary" : "stable";
   snapshot.brokers.at(-1).fenced = seed % 3 === 2;
   return snapshot;
@@ -59,6 +59,7 @@ test("generated clusters give the same results", () => {
         ];
         return { placed, grown, calls, later };
       });
+      assert.match(text, /^\{/);
       verdicts.add(JSON.parse(text).placed.verdict);
     }
   }
@@ -85,6 +86,8 @@ test("the recorded answers and bad inputs are the same, or name the full entry",
   let compared = 0;
   for (const row of [...answers, ...table].filter((it) => it.call in light)) {
     const given = row.arguments ?? [row.request];
+    // Each entry would draw a seed of its own.
+    if (row.call === "place" && given[0]?.topics && (given[0].seed ?? null) === null) continue;
     const [own, expected] = [light, full].map((api) => outcome(() => api[row.call](...given)));
     if (FULL_ENTRY.test(own)) continue;
     assert.equal(own, expected, row.name);

@@ -237,6 +237,8 @@ struct Group<'f> {
     troubled: [Partitions<'f>; TROUBLES.len()],
     /// Whether an offline partition has a replica on a running broker.
     has_stale_replica: bool,
+    /// Whether a rule limits the brokers that a partition may use.
+    has_rules: bool,
 }
 
 impl<'f> Group<'f> {
@@ -252,6 +254,7 @@ impl<'f> Group<'f> {
             partitions: Partitions::default(),
             troubled: Default::default(),
             has_stale_replica: false,
+            has_rules: false,
         }
     }
 
@@ -271,6 +274,7 @@ impl<'f> Group<'f> {
         self.severity = self.severity.max(finding.severity);
         self.count += 1;
         *self.codes.entry(finding.code).or_default() += 1;
+        self.has_rules = judge.is_some_and(|judge| !judge.eligibility().active_rules().is_empty());
         let is_of_brokers = self.state().is_some();
         self.has_stale_replica |= finding.code == FindingCode::OfflinePartition
             && finding.brokers.iter().any(|id| State::of(judge, *id).is_none());
@@ -337,7 +341,11 @@ impl<'f> Group<'f> {
             return Some(if self.has_stale_replica { START_OR_ELECT } else { START_OR_LOSE });
         }
         if !is_audit && self.code == FindingCode::RacksNarrow {
-            return Some("use brokers in more racks, and add some first if necessary");
+            return Some(if self.has_rules {
+                "use brokers in more racks of the partition's pod; if the cluster does not follow its rule yet, isolate it first"
+            } else {
+                "use brokers in more racks, and add some first if necessary"
+            });
         }
         if !is_audit && is_down {
             return Some("start the broker, or use another one in the plan");

@@ -298,8 +298,11 @@ fn invalid_replicas(
 fn blocked_writes(creation: &Creation<'_>, cluster: &Known<'_>, min_isr: u32) -> Option<String> {
     let (factor, min_isr) = (creation.rows.first()?.replicas.len(), min_isr as usize);
     if factor < min_isr && cluster.version.is_none_or(|version| version < CAPS_MIN_ISR) {
+        let is_assumed =
+            cluster.min_isr.is_none() && creation.existing.is_none() && own_min_isr(creation).is_none();
+        let source = if is_assumed { " for most topics, and so presumably for this one," } else { "" };
         return Some(format!(
-            "{MIN_ISR} is {min_isr} but the replication factor is {factor}, so before Kafka 3.7 every write with acks=all \
+            "{MIN_ISR} is {min_isr}{source} but the replication factor is {factor}, so before Kafka 3.7 every write with acks=all \
              fails; set the topic's {MIN_ISR}, or add replicas"
         ));
     }

@@ -63,7 +63,7 @@ impl<'a> ClusterModel<'a> {
     }
 
     fn build(self, mut facts: ClusterFacts<'a>) -> Result<Self, Error> {
-        facts.add_implied_brokers();
+        facts.add_implied_brokers()?;
         facts.resolve(false)?;
         let ClusterFacts { mut snapshot, topics, sizes, listing, scope, notes, other_notes, pending } = facts;
         let (brokers, settings) = (snapshot.brokers.take(), core::mem::take(&mut snapshot.settings));

@@ -95,7 +95,7 @@ pub(crate) fn of_placement(
         (
             WarningKind::NoIsolatedPartition,
             unmatched,
-            "no partition matches a rule, so none is placed in an isolated pod",
+            "no new partition matches a rule, so none is placed in an isolated pod",
         ),
     ] {
         if !names.is_empty() {

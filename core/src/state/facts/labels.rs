@@ -17,29 +17,44 @@ impl Labels {
 }
 
 impl ClusterFacts<'_> {
-    /// Returns whether no input lists the brokers, but the topics and a map of racks or pods together name them.
+    /// Returns whether no input lists the brokers, but there are topics and a map of racks or pods.
     pub(crate) fn implies_brokers(&self) -> bool {
         let has_map = self.pending.racks.is_some() || !self.pending.pods.is_empty();
         has_map && !self.has(Part::Brokers) && self.has(Part::Topics)
     }
 
-    /// Lists the brokers that hold a replica or are in a map, if no input lists any. They count as a list of ids does.
-    pub(crate) fn add_implied_brokers(&mut self) {
+    /// Lists the brokers that hold a replica, if no input lists any. They count as a list of ids does.
+    ///
+    /// Any other broker in a map is an error. It may be a typing mistake, and plans would fill it.
+    pub(crate) fn add_implied_brokers(&mut self) -> Result<(), Error> {
+        const ADVICE: &str = "add the output of kafka-cluster list-endpoints or kafka-broker-api-versions";
         if !self.implies_brokers() {
-            return;
+            return Ok(());
         }
         let mut ids = BTreeSet::<BrokerId>::new();
         for topic in self.topics.iter().flat_map(|state| &state.topics) {
             ids.extend(topic.partitions.iter().flat_map(|partition| &partition.replicas));
         }
-        for map in self.pending.racks.iter().chain(&self.pending.pods) {
-            ids.extend(map.names.keys());
+        let racks = self.pending.racks.iter().map(|map| ("racks", map));
+        for (field, map) in racks.chain(self.pending.pods.iter().map(|map| ("pods", map))) {
+            let unknown: Vec<BrokerId> = map.names.keys().copied().filter(|id| !ids.contains(id)).collect();
+            if let Some(first) = unknown.first() {
+                let names = named(&unknown);
+                let what = format_args!(
+                    "no input lists the brokers, and no replica is on {names}; correct the map, or {ADVICE}"
+                );
+                return Err(
+                    refused(field, ErrorCode::InvalidRequest, what, first).with_number("broker", *first)
+                );
+            }
         }
         self.snapshot.brokers = Some(ids.into_iter().map(unknown_broker).collect());
         (self.scope.hides_fenced, self.scope.hides_cordoned) = (true, true);
-        let message = "no input lists the brokers, so they are those that hold a replica or are in a map, and all \
-                       count as running; add the output of kafka-cluster list-endpoints or kafka-broker-api-versions";
+        let message = format_args!(
+            "no input lists the brokers, so they are those that hold a replica, and all count as running; {ADVICE}"
+        );
         self.notes.of(Part::Brokers).push(Note::new(NoteCode::FencedBrokersMissing, message));
+        Ok(())
     }
 
     /// Returns the brokers that a map applies to. It may name others only if the list omits stopped brokers, or if
