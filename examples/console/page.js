@@ -20,7 +20,7 @@ async function request(path, options) {
   return body;
 }
 
-/** @type {(text: string, placed?: import("podstripe/create").Placement) => void} */
+/** @type {(text: string, placed?: import("podstripe").Placement) => void} */
 function show(text, placed) {
   status.value = text;
   diagram.assignment = placed;

@@ -1,3 +1,4 @@
+// @ts-check
 // For browsers and bundlers. Vite, webpack and Next.js follow this URL to the .wasm file.
 import { once } from "./creator.js";
 

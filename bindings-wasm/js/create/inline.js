@@ -1,5 +1,7 @@
+// @ts-check
 // For bundlers that do not follow `new URL`, and for pages that are one file. The script contains the module.
 import { unpacked } from "../instance.js";
+// @ts-expect-error: tools/wasm-build generates this file.
 import packed from "./packed.js";
 import { once } from "./creator.js";
 

@@ -1,3 +1,4 @@
+// @ts-check
 // What every entry of podstripe/create exports, beside its own init.
 import { api } from "./creator.js";
 

@@ -1,3 +1,4 @@
+// @ts-check
 // For callers that pass the module to `init` themselves.
 import { wanted } from "../instance.js";
 import { once } from "./creator.js";
