@@ -46,6 +46,7 @@ export function ofPlatform({ name, license, engines }, version, platform) {
 /**
  * Writes the CommonJS files of `exports`. Each forwards to the ES module beside it, so a program has one copy of the package.
  * Every supported Node can require an ES module, but TypeScript rejects that under `module: node16`.
+ * The `module-sync` conditions keep Node itself on the ES module, so that `import(require.resolve(name))` has named exports.
  */
 function writeForwarders(exports, folder) {
   for (const [condition, target] of Object.entries(exports)) {
