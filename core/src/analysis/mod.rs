@@ -94,7 +94,9 @@ pub(crate) use partitions::rack_moves::{is_wasteful, keeps_racks};
 pub use partitions::reassignment::{Completed, Reassignment};
 pub(crate) use partitions::unhealthy::listed_conditions;
 pub use partitions::unhealthy::{PartitionCondition, Trouble};
-pub(crate) use partitions::walk::{Topics, by_name, leader_of, located, place_of, topics_of, with_replicas};
+pub(crate) use partitions::walk::{
+    Topics, by_name, first_unknown, leader_of, located, place_of, topics_of, with_replicas,
+};
 pub(crate) use plan_checks::change::{DiskUse, Known, Proposal};
 pub(crate) use plan_checks::creation::{Creation, split};
 pub(crate) use plan_checks::diff::diff_with_recreated;

@@ -90,8 +90,7 @@ impl Planner<'_> {
 
     /// Reorders replicas to even out the preferred leaders. `demotes` are the brokers that it is asked to demote.
     pub(super) fn balance_leaders(&mut self, demotes: &[BrokerId], sizes: &Sizes) -> Result<(), Error> {
-        self.collect_free()?;
-        self.note_rejected_demotions(demotes);
+        self.collect_free(demotes)?;
         for (_, now) in self.partitions(Access::Internal) {
             let are_demoted_last = now.target().is_sorted_by_key(|id| demotes.binary_search(id).is_ok());
             self.obstacles.internal += u64::from(!are_demoted_last);
@@ -123,18 +122,6 @@ impl Planner<'_> {
         Ok(())
     }
 
-    /// Records the partitions that one of `demotes` must go on leading, because Kafka accepts no new order for them.
-    fn note_rejected_demotions(&mut self, demotes: &[BrokerId]) {
-        for (topic, now) in self.partitions(Access::Allowed) {
-            if now.is_moving() || !now.replicas.first().is_some_and(|id| demotes.contains(id)) {
-                continue;
-            }
-            if let Some(why) = self.rejection(&now.replicas) {
-                self.obstacles.keep_demoted_leader(topic, now, why);
-            }
-        }
-    }
-
     /// Returns why Kafka rejects every plan with these replicas, even if they all stay.
     fn rejection(&self, replicas: &[BrokerId]) -> Option<Rejection> {
         match replicas.iter().find(|id| self.judge.is_refused(**id)) {
@@ -161,22 +148,30 @@ impl Planner<'_> {
         self.even_leaders(&NO_SIZES, true);
     }
 
-    /// Starts an empty change for each partition that a plan may name.
-    fn collect_free(&mut self) -> Result<(), Error> {
+    /// Starts an empty change for each partition that a plan may name. Records those that one of `demotes` must go on
+    /// leading, because Kafka accepts no new order for them.
+    fn collect_free(&mut self, demotes: &[BrokerId]) -> Result<(), Error> {
         let partitions = self.partitions(Access::Allowed);
         self.changes.reserve_exact(partitions.len());
         for (topic, now) in partitions {
-            if self.obstacles.is_free(topic, now) && self.rejection(&now.target()).is_none() {
-                let set = self.judge.set_for(&topic.name, now.partition)?;
-                self.changes.push(self.unchanged(topic, now, set));
+            if !self.obstacles.is_free(topic, now) {
+                continue;
             }
+            if let Some(why) = self.rejection(&now.replicas) {
+                if now.replicas.first().is_some_and(|id| demotes.contains(id)) {
+                    self.obstacles.keep_demoted_leader(topic, now, why);
+                }
+                continue;
+            }
+            let set = self.judge.set_for(&topic.name, now.partition)?;
+            self.changes.push(self.unchanged(topic, now, set));
         }
         Ok(())
     }
 
     /// Like `collect_free`, without partitions that cannot be copied or counted against a byte limit.
     fn collect_movable(&mut self) -> Result<(), Error> {
-        self.collect_free()?;
+        self.collect_free(&[])?;
         let mut changes = core::mem::take(&mut self.changes);
         changes.retain(|change| {
             if self.limits.max_bytes.is_some() && change.size.is_none() {

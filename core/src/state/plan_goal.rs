@@ -64,11 +64,10 @@ impl PlanGoal {
         if self.some_topics { &[] } else { &self.empties }
     }
 
-    /// Returns the goal of the rollback, which returns the emptied and demoted brokers to service.
-    pub(crate) fn reversed(&self) -> Self {
-        if self.some_topics {
-            return Self::NONE;
-        }
-        Self { restores: [&*self.empties, &self.demotes].concat(), ..Self::NONE }
+    /// Returns the goal of the rollback, which returns the emptied and demoted brokers to service. `old_factor` is the
+    /// replication factor that the plan's partitions had, if they all had the same.
+    pub(crate) fn reversed(&self, old_factor: Option<u32>) -> Self {
+        let restores = if self.some_topics { Vec::new() } else { [&*self.empties, &self.demotes].concat() };
+        Self { restores, replication_factor: self.replication_factor.and(old_factor), ..Self::NONE }
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::analysis::{Condition, KafkaVersion, partitions::blocked_writes::CAPS_MIN_ISR};
+use crate::analysis::{Condition, KafkaVersion, partitions::blocked_writes::has_too_few_replicas};
 
 /// Partition counts by state. A count is `None` if the input lacks the data for it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -49,11 +49,9 @@ pub(crate) struct HealthCount {
 impl HealthCount {
     /// Counts a partition; `shows_leader` says whether the source does.
     pub(crate) fn add(&mut self, condition: &Condition, shows_leader: bool, version: KafkaVersion) {
-        let rejects_writes = if version < CAPS_MIN_ISR {
-            condition.under_min_isr_setting()
-        } else {
-            condition.under_min_isr()
-        };
+        let replicas = condition.assigned + condition.adding;
+        let rejects_writes =
+            condition.under_min_isr() || has_too_few_replicas(replicas, condition.min_isr, version);
         self.partitions += 1;
         self.shown += u64::from(condition.shows_isr);
         self.led += u64::from(shows_leader);

@@ -32,8 +32,8 @@ use crate::{
         by_name, causes,
         causes::remedy::Aims,
         failed_directories, incomplete_demotion, incomplete_drain,
-        partitions::blocked_writes::CAPS_MIN_ISR,
         partitions::{
+            blocked_writes::has_too_few_replicas,
             checks::{About, PODLESS, VACUOUS, ignored_rules, mixed_factors, narrow_pod, needs_all_replicas},
             condition::{is_electable, lagging},
             min_isr::known_min_isr,
@@ -186,7 +186,7 @@ impl<'a> Walk<'a> {
         self.leadership.add_topic(topic, sizes);
         if min_isr > 1 && fewest <= min_isr as usize {
             self.aims.highest_min_isr = self.aims.highest_min_isr.max(min_isr.into());
-            let is_rejecting = fewest < min_isr as usize && options.kafka_version < CAPS_MIN_ISR;
+            let is_rejecting = has_too_few_replicas(fewest, min_isr as usize, options.kafka_version);
             let finding = if is_rejecting { rejects_all_writes } else { needs_all_replicas };
             self.out.findings.push(finding(&topic.name, min_isr, fewest));
         }

@@ -19,7 +19,12 @@ use crate::{
 };
 
 /// The first release that caps min ISR. Older ones reject these writes with or without a move.
-pub(crate) const CAPS_MIN_ISR: KafkaVersion = KafkaVersion::new(3, 7);
+const CAPS_MIN_ISR: KafkaVersion = KafkaVersion::new(3, 7);
+
+/// Returns whether a partition rejects `acks=all` writes even with all of its replicas in sync.
+pub(crate) fn has_too_few_replicas(replicas: usize, min_isr: usize, version: KafkaVersion) -> bool {
+    replicas < min_isr && version < CAPS_MIN_ISR
+}
 
 /// Explains why moving a partition to `target` would block the writes that it accepts now, if it would.
 pub(crate) fn blocked_writes(

@@ -7,7 +7,8 @@ use alloc::{
 use core::cell::Cell;
 
 use crate::{
-    cluster::BrokerId,
+    analysis::BrokerIndex,
+    cluster::{Broker, BrokerId},
     state::{ClusterState, Leader, PartitionState, Row, TopicState},
 };
 
@@ -87,6 +88,14 @@ pub(crate) fn leader_of(partition: &PartitionState, now: &[BrokerId]) -> Option<
         Leader::Unknown => now.first().copied(),
         Leader::None => None,
     }
+}
+
+/// Returns the first of `ids` that is not among `brokers` and has no replica.
+pub(crate) fn first_unknown(ids: &[BrokerId], brokers: &[Broker], state: &ClusterState) -> Option<BrokerId> {
+    let registered = BrokerIndex::new(brokers.iter().map(|broker| broker.id));
+    let unregistered = || ids.iter().filter(|id| registered.place(**id).is_none());
+    let hosting = with_replicas(state, unregistered());
+    unregistered().find(|id| !hosting.contains(id)).copied()
 }
 
 /// Those of these brokers that have a replica.

@@ -18,7 +18,7 @@ use super::{
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, NotChecked, Severity, Topics, known_min_isr, located,
-        partitions::blocked_writes::CAPS_MIN_ISR, protected_topic,
+        partitions::blocked_writes::has_too_few_replicas, protected_topic,
     },
     cluster::BrokerId,
     error::{count_of, listed, named},
@@ -297,7 +297,8 @@ fn invalid_replicas(
 /// Returns what keeps the new partitions from taking writes with `acks=all`.
 fn blocked_writes(creation: &Creation<'_>, cluster: &Known<'_>, min_isr: u32) -> Option<String> {
     let (factor, min_isr) = (creation.rows.first()?.replicas.len(), min_isr as usize);
-    if factor < min_isr && cluster.version.is_none_or(|version| version < CAPS_MIN_ISR) {
+    // An unknown release may be an old one.
+    if cluster.version.map_or(factor < min_isr, |version| has_too_few_replicas(factor, min_isr, version)) {
         let is_assumed =
             cluster.min_isr.is_none() && creation.existing.is_none() && own_min_isr(creation).is_none();
         let source = if is_assumed { " for most topics, and so presumably for this one," } else { "" };

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{Counts, Finding, FindingCode, Severity, Verdict, ignored_rules},
+    analysis::{Counts, Finding, FindingCode, Severity, Verdict, first_unknown, ignored_rules},
     api::{
         model::cluster::ClusterModel,
         request::{
@@ -22,7 +22,10 @@ use crate::{
     formats::refused,
     limits::{MAX_NAME_BYTES, MAX_RECORD_BYTES},
     placement::RULE_TOPIC,
-    state::{Marks, Published, RuleSource, ids_where, pod_members, rules_text, same_rules, unfit_topic},
+    state::{
+        ClusterState, Marks, Published, RuleSource, ids_where, pod_members, rules_text, same_rules,
+        unfit_topic,
+    },
     value::{Object, Value, brief, cut, quoted},
 };
 
@@ -192,15 +195,12 @@ impl ClusterModel<'_> {
 
     /// Rejects a record for a broker that the cluster does not have, which no plan could remove again.
     fn check_known(&self, field: &'static str, ids: &[BrokerId]) -> Result<(), Error> {
-        let has_replica = |id: &BrokerId| {
-            let topics = self.topics().map_or(&[][..], |state| &state.topics);
-            topics.iter().flat_map(|topic| &topic.partitions).any(|now| now.replicas.contains(id))
-        };
-        let is_known = |id: &BrokerId| self.brokers().iter().any(|it| it.id == *id) || has_replica(id);
-        let Some(id) = ids.iter().find(|id| !is_known(id)) else { return Ok(()) };
+        let no_topics = ClusterState::default();
+        let state = self.topics().unwrap_or(&no_topics);
+        let Some(id) = first_unknown(ids, self.brokers(), state) else { return Ok(()) };
         let what =
             format_args!("the cluster has no broker {id}. Correct the id, or remove it from your settings");
-        Err(refused(field, ErrorCode::BrokerIdNotRegistered, what, id).with_number("broker", *id))
+        Err(refused(field, ErrorCode::BrokerIdNotRegistered, what, &id).with_number("broker", id))
     }
 
     /// Returns what speaks against publishing this cluster's pods and rules.

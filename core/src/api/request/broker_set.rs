@@ -5,8 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::inputs::ids_from_input;
 use crate::{
     analysis::{
-        BrokerIndex, FailingSet, NamedBrokers, SetKind, brokers_by_pod, brokers_by_rack, unknown_name,
-        with_replicas,
+        FailingSet, NamedBrokers, SetKind, brokers_by_pod, brokers_by_rack, first_unknown, unknown_name,
     },
     cluster::{BrokerId, Cluster},
     error::{Error, ErrorCode},
@@ -87,27 +86,16 @@ fn listed_set(ids: &[BrokerId], cluster: &Cluster, current: &ClusterState) -> Re
     let mut ids = ids.to_vec();
     ids.sort_unstable();
     ids.dedup();
-    if cluster.brokers().is_empty() {
-        let hosting = with_replicas(current, ids.iter());
-        if let Some(id) = ids.iter().find(|id| !hosting.contains(id)) {
-            let message =
-                format!("{IDS}: broker {id} has no replica in the listing; give the brokers if it exists");
-            return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
-                .with_field(IDS)
-                .with_value(id)
-                .with_number("broker", *id));
-        }
-    } else {
-        let registered = BrokerIndex::new(cluster.brokers().iter().map(|broker| broker.id));
-        let unregistered = || ids.iter().filter(|id| registered.place(**id).is_none());
-        let hosting = with_replicas(current, unregistered());
-        if let Some(id) = unregistered().find(|id| !hosting.contains(id)) {
-            let message = format!("{IDS}: broker {id} is not registered, and has no replica");
-            return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
-                .with_field(IDS)
-                .with_value(id)
-                .with_number("broker", *id));
-        }
+    if let Some(id) = first_unknown(&ids, cluster.brokers(), current) {
+        let message = if cluster.brokers().is_empty() {
+            format!("{IDS}: broker {id} has no replica in the listing; give the brokers if it exists")
+        } else {
+            format!("{IDS}: broker {id} is not registered, and has no replica")
+        };
+        return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
+            .with_field(IDS)
+            .with_value(&id)
+            .with_number("broker", id));
     }
     Ok(FailingSet::new(SetKind::Brokers, None, ids))
 }

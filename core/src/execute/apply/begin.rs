@@ -161,10 +161,7 @@ fn validate(
         return Ok(step);
     }
     let rollback = reversed(&targets, run.cluster_id.clone());
-    let mut goal = plan.goal.reversed();
-    if plan.goal.replication_factor.is_some() {
-        goal.replication_factor = common_factor(&rollback);
-    }
+    let goal = plan.goal.reversed(common_factor(&rollback));
     let rollback = rollback.with_details(&goal.into())?;
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
