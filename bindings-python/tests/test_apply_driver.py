@@ -184,3 +184,18 @@ def test_all_inspections_share_one_inspector_and_one_read_by_the_driver(has_snap
     assert admin.asked.count("describe_cluster") == 1
     assert connect.call_count == 1
     assert [name for name, _, _ in inspector.method_calls] == ["read", "read", "close"]
+
+
+@pytest.mark.parametrize(("gives_way", "kept"), [(False, {"plan.rollback.1.json": [2, 1]}), (True, {})])
+def test_a_plan_with_the_same_name_keeps_the_earlier_rollback(gives_way, kept, tmp_path):
+    def stop(_):
+        raise KeyboardInterrupt
+
+    # The last two runs have the same rollback, which needs no copy.
+    for start in ([2, 1], [1, 2], [1, 2]):
+        (tmp_path / "plan.journal").unlink(missing_ok=True)
+        admin = admin_with(describe_topics=[topic("orders", start)])
+        with pytest.raises(KeyboardInterrupt):
+            apply(admin, plan(start[::-1], start), tmp_path / "plan.journal", progress=stop, gives_way=gives_way)
+    saved = {it.name: json.loads(it.read_text())["partitions"][0]["replicas"] for it in tmp_path.glob("*.json")}
+    assert saved == {"plan.rollback.json": [1, 2], **kept}

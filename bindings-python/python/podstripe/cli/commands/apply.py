@@ -59,7 +59,8 @@ def apply(
         ),
     ] = None,
     max_disk_percent: Annotated[
-        int | None, number("--max-disk-percent", "Highest allowed disk use. [default: 90]", LIMITS)
+        int | None,
+        number("--max-disk-percent", "Highest allowed disk use. [default: 90, or 100 for new topics]", LIMITS),
     ] = None,
     max_wait_seconds: Annotated[
         int | None,
@@ -126,13 +127,18 @@ def apply(
         session.connect("applyStep", published=not cancel, measure_writes=period) as (cluster, shared),
     ):
         from ...kafka import apply as run
-        from ...kafka._execute.apply import rollback_path
+        from ...kafka._execute.rollback import backup_path, rollback_path
 
         def costs(step: ApplyStep) -> Impact | None:
             return None if step.plan is None or session.as_json else cluster.impact(step.plan, throttle=throttle)
 
+        def rollback_files(step: ApplyStep) -> str:
+            path = rollback_path(journal)
+            backup = None if step.rollback is None else backup_path(path, step.rollback)
+            return f"{path}; the earlier one will be kept as {backup}" if backup else str(path)
+
         def confirm(step: ApplyStep) -> bool:
-            log.write_review(step, cluster, costs(step), throttle, rollback_path(journal))
+            log.write_review(step, cluster, costs(step), throttle, rollback_files(step))
             return session.ask("Create these partitions?" if step.is_creation else "Apply this plan?")
 
         step = run(
@@ -160,7 +166,7 @@ def apply(
         if step.status != "confirm":
             log.write_end(step)
         elif session.dry_run:
-            log.write_review(step, cluster, costs(step), throttle, rollback_path(journal))
+            log.write_review(step, cluster, costs(step), throttle, rollback_files(step))
     if session.dry_run or step.status == "confirm":
         say("nothing was changed")
         return FOUND if step.status == "rejected" or not session.dry_run else 0

@@ -6,7 +6,6 @@ import json
 import sys
 import time
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Generic, TypeVar
 
 from ... import ApplyStep, Cluster, DeployStep, Impact, ProbeStep
@@ -112,9 +111,9 @@ class ApplyLog(Log[ApplyStep]):
     _problems: frozenset[str] = frozenset()
 
     def write_review(
-        self, step: ApplyStep, cluster: Cluster, costs: Impact | None, throttle: int | None, rollback: Path
+        self, step: ApplyStep, cluster: Cluster, costs: Impact | None, throttle: int | None, rollback: str
     ) -> None:
-        """Writes what the plan or the placement will do."""
+        """Writes what the plan or the placement will do. `rollback` says where the rollback goes."""
         if self._wrote_json(step):
             return
         page = self._page

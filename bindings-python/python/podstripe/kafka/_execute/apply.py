@@ -20,20 +20,16 @@ from .._reader import write_rates_in
 from .cluster import Cluster
 from .creation import Creation
 from .error import ExecutionError
-from .journal import Journal, opened, write_durably
+from .journal import Journal, opened
 from .lease import Lease, is_overruled
 from .observer import INSPECTED_CONFIGS
+from .rollback import save_rollback
 
 if TYPE_CHECKING:
     from ... import ApplyStep
     from ...typing import PlanLike
 
 ACTIVE = ("confirm", "running", "waiting")
-
-
-def rollback_path(journal: Path) -> Path:
-    """Returns the rollback file of a run: `plan.rollback.json` for `plan.journal`."""
-    return journal.with_name(f"{journal.name.removesuffix('.journal')}.rollback.json")
 
 
 def apply(
@@ -59,7 +55,8 @@ def apply(
     cancelled even if its journal is lost, damaged or not writable.
 
     The state of the run is kept in the file `journal`, and a call with the same file resumes it. Before the first
-    change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`.
+    change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`. An earlier rollback is kept
+    under a number, such as `plan.rollback.1.json`.
 
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
     `dry_run`, the first step is returned and nothing is written or changed.
@@ -90,7 +87,7 @@ def apply(
         stack.callback(lease.close)
         # A person's cancellation is a repair, which waits for nothing.
         cluster.reads_rule = gives_way or not is_cancelling
-        driver = _Driver(cluster, plan, stored, options, lease, warn, dry_run)
+        driver = _Driver(cluster, plan, stored, options, lease, warn, dry_run, keeps_rollbacks=not gives_way)
         step = driver.begin(snapshot)
         if dry_run:
             return step
@@ -111,6 +108,8 @@ class _Driver:
     lease: Lease
     warn: Callable[[str], None]
     dry_run: bool
+    keeps_rollbacks: bool
+    """False for `enforce`, whose runs never stop coming."""
     creation: Creation | None = None
     """Set by `begin` if the plan only creates partitions."""
 
@@ -149,7 +148,7 @@ class _Driver:
             self.lease.write(step.records)
             self.cluster.forget_rule()
         if step.rollback is not None:
-            write_durably(rollback_path(self.journal.path), step.rollback)
+            save_rollback(self.journal.path, step.rollback, keeps_earlier=self.keeps_rollbacks)
         self.journal.store(step.journal)
         # The question may have taken a while.
         return self._decide(first=True)

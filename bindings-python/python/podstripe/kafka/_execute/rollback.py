@@ -1,0 +1,38 @@
+"""Saves the rollback of a run next to its journal."""
+
+from __future__ import annotations
+
+import os
+from itertools import count
+from pathlib import Path
+
+from .error import ExecutionError
+from .journal import write_durably
+
+
+def rollback_path(journal: Path) -> Path:
+    """Returns the rollback file of a run: `plan.rollback.json` for `plan.journal`."""
+    return journal.with_name(f"{journal.name.removesuffix('.journal')}.rollback.json")
+
+
+def backup_path(path: Path, rollback: str) -> Path | None:
+    """Returns the new name for the file at `path`, or `None` if there is no other rollback to keep."""
+    try:
+        if not path.is_file() or path.read_bytes().strip() == rollback.encode():
+            return None
+    except OSError:
+        # An unreadable file is kept too.
+        pass
+    numbered = (path.with_suffix(f".{number}.json") for number in count(1))
+    return next(it for it in numbered if not os.path.lexists(it))
+
+
+def save_rollback(journal: Path, rollback: str, *, keeps_earlier: bool) -> None:
+    """Writes the rollback. With `keeps_earlier`, that of an earlier run gets a number instead of being replaced."""
+    path = rollback_path(journal)
+    if keeps_earlier and (backup := backup_path(path, rollback)):
+        try:
+            path.rename(backup)
+        except OSError as error:
+            raise ExecutionError(f"cannot rename {path} to {backup}: {error.strerror}") from error
+    write_durably(path, rollback)
