@@ -91,6 +91,15 @@ def test_a_later_undo_does_not_repeat_the_figures_of_the_probe(capfd, status, ha
     assert ("median" in capfd.readouterr().out) == has_figures
 
 
+def test_an_undo_does_not_repeat_the_changes_of_the_new_build(capfd):
+    log, seen = DeployLog(False), {"comparison": comparison(4), "evidence": evidence("good")}
+    seen["evidence"].warnings = ("not tested with a transaction",)
+    log.write_progress(step("running", message="undoing broker 4", is_undoing=True, **seen))
+    log.write_end(step("cancelled", message="undone", deployed=(), **seen))
+    out = capfd.readouterr().out
+    assert "unusual" in out and "threads changed" not in out and "not tested" not in out
+
+
 def test_a_soak_logs_its_time_once_a_minute_and_no_table(capfd, clock):
     log = DeployLog(False)
     for left in range(600, 0, -1):

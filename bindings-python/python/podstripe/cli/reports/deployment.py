@@ -7,7 +7,7 @@ import sys
 import time
 from typing import TYPE_CHECKING, TypeVar
 
-from ... import DeployStep, ProbeStep
+from ... import ConfigDifference, DeployStep, ProbeStep
 from ..layout.durations import timed
 from ..layout.listing import ids
 from ..layout.page import BLANK, Span, Tone, printable, say
@@ -42,15 +42,25 @@ class _ProbedLog(Log[ProbedStep]):
         left = f", {timed(step.seconds_left)} left" if step.seconds_left else ""
         return step.message, without_advice(step.message) + left
 
+    def _is_undo(self, step: ProbedStep) -> bool:
+        """Returns whether a step belongs to an undo, where the evidence against the new build would only mislead."""
+        return False
+
+    def _differences_of(self, step: ProbedStep) -> Sequence[ConfigDifference]:
+        return step.comparison.differences if step.comparison and not self._is_undo(step) else ()
+
+    def _warnings_of(self, step: ProbedStep) -> list[str]:
+        sources = (step.comparison,) if self._is_undo(step) else (step.evidence, step.comparison)
+        return [warning for source in sources if source for warning in source.warnings or ()]
+
     def _write_news(self, step: ProbedStep, *, is_slow: bool = False) -> None:
-        differences = step.comparison.differences if step.comparison else ()
-        new = [it for it in differences if not self._changed.issuperset(it.names)]
+        new = [it for it in self._differences_of(step) if not self._changed.issuperset(it.names)]
         # A difference that holds a deployment waits for the message of the hold, which states the first one.
         if step.comparison and step.comparison.held and isinstance(step, DeployStep) and not _hold(step):
             new = [it for it in new if not it.is_dangerous]
         write_differences(self._page, [it for it in new if it.message not in step.message])
         self._changed = self._changed.union(*(it.names for it in new))
-        warnings = [it for it in _warnings(step) if it not in self._warnings]
+        warnings = [it for it in self._warnings_of(step) if it not in self._warnings]
         write_warnings(self._page, warnings)
         self._warnings = self._warnings.union(warnings)
 
@@ -58,13 +68,9 @@ class _ProbedLog(Log[ProbedStep]):
         """Writes all that a decision rests on, including what has scrolled away."""
         if has_figures and step.evidence is not None and step.evidence.brokers:
             write_evidence(self._page, step.evidence)
-        write_differences(self._page, step.comparison.differences if step.comparison else ())
-        write_warnings(self._page, _warnings(step))
+        write_differences(self._page, self._differences_of(step))
+        write_warnings(self._page, self._warnings_of(step))
         write_not_checked(self._page, step.comparison.not_checked if step.comparison else ())
-
-
-def _warnings(step: DeployStep | ProbeStep) -> list[str]:
-    return [warning for source in (step.evidence, step.comparison) if source for warning in source.warnings or ()]
 
 
 class ProbeLog(_ProbedLog[ProbeStep]):
@@ -121,6 +127,9 @@ class DeployLog(_ProbedLog[DeployStep]):
             self._holds.append((held, step.deployed))
             running = f"the new build still runs on broker{'s' * (len(step.deployed) > 1)} {ids(step.deployed)}"
             self._write_choices(held, f"{running}, so decide soon. Press Ctrl-C, and run one of these")
+
+    def _is_undo(self, step: DeployStep) -> bool:
+        return step.is_undoing or (step.status == "cancelled" and not step.deployed)
 
     def _note_passed(self, step: DeployStep) -> None:
         brokers = step.evidence.brokers if step.evidence else ()
@@ -219,7 +228,7 @@ class DeployLog(_ProbedLog[DeployStep]):
             summary.append(Fact("holds", f"{len(self._holds)}, now ended"))
         differences = step.comparison.differences if step.comparison else ()
         summary += [Fact("changed", f"{it.message} (on {ids(it.brokers)})") for it in differences]
-        return [*summary, *(Fact("warning", warning, Tone.WARNING) for warning in _warnings(step))]
+        return [*summary, *(Fact("warning", warning, Tone.WARNING) for warning in self._warnings_of(step))]
 
 
 def _builds(step: DeployStep) -> list[Fact]:
