@@ -89,6 +89,14 @@ def test_it_adds_the_choice_to_other_settings(cluster, own, encoding):
     assert json.loads(podstripe("isolate", *SOURCE, "--json")[1])["moves"]
 
 
+@pytest.mark.parametrize(("named", "is_read"), [("other.toml", False), ("./podstripe.toml", True)])
+def test_it_says_whether_commands_read_the_written_file(named, is_read):
+    Path(named).write_text("balance = true\n")
+    code, out, _ = astuple(run("recommend", *SOURCE, "--write", PODSTRIPE_CONFIG=named))
+    assert code == 0 and ("until you unset PODSTRIPE_CONFIG" in " ".join(out.split())) is not is_read
+    assert ("canary-interval" in Path(named).read_text()) is is_read
+
+
 def test_it_changes_no_existing_setting():
     own = "balance = true\ncanary-interval = 7\n"
     Path("podstripe.toml").write_text(own)

@@ -48,6 +48,12 @@ def config_file() -> Path | None:
     return Path(named) if named else DEFAULT if DEFAULT.is_file() else None
 
 
+def reads_default_file() -> bool:
+    """Returns whether commands read `podstripe.toml` in the working directory, and not another file."""
+    named = os.environ.get(CONFIG)
+    return not named or Path(named).resolve() == DEFAULT.resolve()
+
+
 def load_settings() -> None:
     """Reads the file's settings that no variable overrides, and drops those that an option replaces."""
     if (path := config_file()) is not None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ... import Recommendation, RecommendedChoice
+from ..io.settings import CONFIG, reads_default_file
 from ..layout.byte_counts import size_cell
 from ..layout.grid import Column, write_table
 from ..layout.listing import ids, numbers
@@ -46,7 +47,10 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
         write_finding_rows(page, found.current.findings)
     end = []
     if is_written and choice:
-        written = "pods.json and podstripe.toml are written, and commands in this directory now use them"
+        if reads_default_file():
+            written = "pods.json and podstripe.toml are written, and commands in this directory now use them"
+        else:
+            written = f"pods.json and podstripe.toml are written, but commands ignore them until you unset {CONFIG}"
         end = next_step(page, f"{written}. Run publish, then isolate --save plan.json, and then apply plan.json")
     elif choice and choice.tradeoff != "current":
         other = ", or --choice N for another" if len(found.choices) > 1 else ""
