@@ -2,6 +2,8 @@
 
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
+use super::RULE_TOPIC;
+
 /// The topics that a rule exempts. None of their partitions matches the rule, so all stay out of its pod.
 ///
 /// ```
@@ -58,6 +60,12 @@ impl Exemptions {
     #[must_use]
     pub const fn has_internal(&self) -> bool {
         self.internal
+    }
+
+    /// Returns whether a rule with these exemptions keeps a whole topic out of its pod. It always does for [`RULE_TOPIC`].
+    #[must_use]
+    pub fn keeps_out(&self, topic: &str) -> bool {
+        topic == RULE_TOPIC || self.contains(topic)
     }
 
     /// Returns whether a topic is exempt.

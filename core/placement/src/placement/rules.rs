@@ -242,7 +242,7 @@ impl IsolationRule {
     /// Returns whether the whole topic stays out of the pod. [`RULE_TOPIC`] always does.
     #[must_use]
     pub fn exempts(&self, topic: &str) -> bool {
-        topic == RULE_TOPIC || self.matcher.exemptions().contains(topic)
+        self.matcher.exemptions().keeps_out(topic)
     }
 
     /// Returns whether this partition is confined to the pod, unless its topic is exempt.

@@ -103,7 +103,7 @@ impl ClusterModel<'_> {
             overview: Overview::default(),
             pod_load_percent: String::new(),
             coverage: coverage(
-                current.topics.iter().filter(|topic| !setup.exemptions.contains(&topic.name)),
+                current.topics.iter().filter(|topic| !setup.exemptions.keeps_out(&topic.name)),
                 &topics_without,
             ),
             gains: Vec::new(),

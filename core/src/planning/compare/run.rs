@@ -283,7 +283,7 @@ fn outcome(
         side.map(|load| load.replicas_after).max().unwrap_or(0)
     };
     let is_short = |partitions: usize| i32::try_from(partitions).is_ok_and(|count| count < choice.interval);
-    let topics = request.current.topics.iter().filter(|topic| !request.exempt.contains(&topic.name));
+    let topics = request.current.topics.iter().filter(|topic| !request.exempt.keeps_out(&topic.name));
     ChoiceOutcome {
         verdict,
         findings: codes,

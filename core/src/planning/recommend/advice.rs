@@ -201,7 +201,7 @@ fn wide_topics(problem: &Problem<'_>, survey: &Survey) -> Option<String> {
     let mut names: Vec<_> =
         wide.map(|topic| format!("{} (RF {})", brief(&topic.name), largest_factor(topic))).collect();
     names.sort_unstable();
-    let ruled = problem.current.topics.iter().filter(|topic| !problem.exempt.contains(&topic.name));
+    let ruled = problem.current.topics.iter().filter(|topic| !problem.exempt.keeps_out(&topic.name));
     let others = ruled.map(largest_factor).filter(|factor| *factor <= limit).max();
     let helps = others.is_some_and(|pod_factor| fits(pod_factor, survey.factor));
     let exempt = if helps { ", or if such topics are exempt" } else { "" };

@@ -8,9 +8,9 @@ use crate::{
         largest_factor,
     },
     cluster::{Broker, BrokerId},
-    placement::{Exemptions, Matcher},
+    placement::{Exemptions, Matcher, RULE_TOPIC},
     sorting::OrderBy as _,
-    state::{ClusterState, Quorum, Sizes, is_internal, takes_replicas},
+    state::{ClusterState, Quorum, Sizes, TopicState, is_internal, takes_replicas},
 };
 
 /// Every interval up to this one is tried. Above it, each is about 6% larger than the last.
@@ -166,13 +166,14 @@ impl Survey {
         let Problem { judge, current, sizes, exempt, .. } = *problem;
         let ledger = Ledger::new(current, sizes, problem.disks);
         let (mut nodes, racks) = nodes_of(problem, &ledger);
-        let ruled = || current.topics.iter().filter(|topic| !exempt.contains(&topic.name));
+        let ruled = || current.topics.iter().filter(|topic| !exempt.keeps_out(&topic.name));
         let longest = ruled().filter_map(|topic| topic.partitions.last()).map(|last| last.partition).max();
         let longest = longest.map_or(0, |last| last.unsigned_abs() + 1);
         let partitions = current.topics.iter().map(|topic| topic.partitions.len() as u64).sum();
         // The interval after the longest topic has no canary, and ends the grid.
-        let awaits_topics = longest == 0
-            && current.topics.iter().all(|it| is_internal(&it.name) || is_shared(&it.name, Some(it)));
+        let is_system_topic =
+            |it: &TopicState| is_internal(&it.name) || it.name == RULE_TOPIC || is_shared(&it.name, Some(it));
+        let awaits_topics = longest == 0 && current.topics.iter().all(is_system_topic);
         let only = problem.interval.or(awaits_topics.then(|| safe_interval(problem.max_exposure_percent)));
         let intervals = only.map_or_else(|| intervals_up_to(longest), |interval| vec![interval]);
         let mut demands: Vec<Demand> =
@@ -183,7 +184,7 @@ impl Survey {
         let (mut replicas, mut ruled_partitions, mut ruled_bytes, mut ruled_writes) = (0, 0, 0, 0);
         let (mut counted, mut places) = (vec![usize::MAX; demands.len()], Vec::new());
         for (number, topic) in current.topics.iter().enumerate() {
-            let (sizes, is_exempt) = (sizes.of(topic), exempt.contains(&topic.name));
+            let (sizes, is_exempt) = (sizes.of(topic), exempt.keeps_out(&topic.name));
             for now in &topic.partitions {
                 let (known, target) = (sizes.partition(now), now.target());
                 let (size, bytes) =

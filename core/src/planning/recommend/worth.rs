@@ -62,7 +62,7 @@ fn few_topics(problem: &Problem<'_>, survey: &Survey, demand: &Demand) -> Option
     }
     let length = demand.interval.min(survey.safe_interval()) as usize;
     let mut short: Vec<_> =
-        problem.current.topics.iter().filter(|it| !problem.exempt.contains(&it.name)).collect();
+        problem.current.topics.iter().filter(|it| !problem.exempt.keeps_out(&it.name)).collect();
     short.retain(|topic| (1..length).contains(&topic.partitions.len()));
     short.order_by_key(|topic| (Reverse(topic.partitions.len()), &topic.name));
     let names: Vec<String> =
