@@ -55,11 +55,28 @@ def test_a_stopped_follower_is_accepted_with_a_warning():
         assert serious(result) == [("UNAVAILABLE_BROKER", "warning")]
 
 
-def test_growth_waits_for_a_move_of_the_first_partition():
+def with_moves(*partitions):
     moving = json.loads(snapshot(brokers_in("abca"), TOPICS))
-    moving["topics"][0]["partitions"][0] |= {"replicas": [4, 2, 3, 1], "adding": [4], "removing": [1]}
-    placed = load(moving).add_partitions("a.b", 1)
+    for at in partitions:
+        moving["topics"][0]["partitions"][at] |= {"replicas": [4, 2, 3, 1], "adding": [4], "removing": [1]}
+    return json.dumps(moving)
+
+
+def test_growth_waits_while_every_partition_has_more_replicas():
+    placed = load(with_moves(0, 1)).add_partitions("a.b", 1)
     assert "being reassigned; wait" in warned(placed)["CREATION_REJECTED"].message
+    assert serious(placed) == [("CREATION_REJECTED", "error")]
+
+
+@pytest.mark.parametrize("partition", [0, 1])
+def test_kafka_decides_about_growth_while_only_some_partitions_have_more_replicas(partition):
+    # The controller compares with one partition, which the order of a hash table selects.
+    placed = load(with_moves(partition)).add_partitions("a.b", 1)
+    step = stepped(placed, with_moves(partition))
+    assert step.status == "confirm" and not serious(placed)
+    for result in (placed, step):
+        (found,) = (it for it in result.findings if it.code == "REASSIGNMENT_IN_FLIGHT")
+        assert f"Kafka may reject this, because partition {partition} has 4 replicas" in found.message
 
 
 @pytest.mark.parametrize(

@@ -127,6 +127,13 @@ pub(super) fn check_creations<'c>(
                 format!("its name collides with {other} in this plan, so Kafka may reject the later one");
             review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
         }
+        // It is no warning, so that `apply` asks Kafka.
+        if let Some(what) =
+            creation.existing.and_then(|state| other_count_while_moving(state, replicas.len()))
+        {
+            let what = format!("Kafka may reject this, because {what}");
+            review.findings.push(about(FindingCode::ReassignmentInFlight, Severity::Info, what));
+        }
         for (name, _) in &creation.details.configs {
             if let Some(intended) = intended_name(name) {
                 let what =
@@ -253,23 +260,40 @@ fn rejection(
         }
     }
     let model = existing.and_then(|topic| topic.partitions.first()).filter(|it| it.partition == 0);
-    let factor = model.map_or(first.replicas.len(), |it| it.replicas.len());
+    let factor = model.map_or(first.replicas.len(), PartitionState::target_count);
     for row in creation.rows {
         if let Some((code, what, brokers)) = invalid_replicas(row.replicas, cluster.judge) {
             return Some((code, format!("partition {} {what}", row.partition), brokers));
         }
         if row.replicas.len() != factor {
-            let is_moving = model.is_some_and(|it| it.is_moving() && it.target().len() == row.replicas.len());
             return reject(format!(
-                "partition {} has {}, but partition {} has {factor}{}",
+                "partition {} has {}, but partition {} has {factor}",
                 row.partition,
                 count_of("replica", row.replicas.len()),
-                model.map_or(first.partition, |it| it.partition),
-                if is_moving { " while it is being reassigned; wait until that has finished" } else { "" }
+                model.map_or(first.partition, |it| it.partition)
             ));
         }
     }
+    let existing = existing.filter(|topic| topic.shows_all_partitions())?;
+    if existing.partitions.iter().all(|it| it.replicas.len() != factor) {
+        return reject(other_count_while_moving(existing, factor)?);
+    }
     None
+}
+
+/// Explains why a reassignment can keep a topic from growing, if it can.
+///
+/// A `KRaft` controller requires as many replicas as one existing partition has at the moment. Which partition it takes
+/// depends on the order of a hash table.
+fn other_count_while_moving(topic: &TopicState, factor: usize) -> Option<String> {
+    let other = topic.partitions.iter().find(|it| it.replicas.len() != factor)?;
+    topic.partitions.iter().any(PartitionState::is_moving).then(|| {
+        format!(
+            "partition {} has {} instead of {factor} while the topic is being reassigned; wait until that has finished",
+            other.partition,
+            count_of("replica", other.replicas.len())
+        )
+    })
 }
 
 fn invalid_replicas(

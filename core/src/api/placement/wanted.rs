@@ -247,7 +247,7 @@ pub(super) fn growth(topic: &TopicState, partitions: Partitions, count: i32) -> 
     }
 }
 
-/// The controller takes the factor of partition 0. During a reassignment, only its target counts here.
+/// Returns the replication factor of the topic's first partition. During a reassignment, only its target counts.
 fn factor_of(topic: &TopicState) -> i16 {
     i16::try_from(topic.partitions.first().map_or(0, |first| first.target().len())).unwrap_or(i16::MAX)
 }

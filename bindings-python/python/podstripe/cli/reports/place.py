@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ... import Cluster, ExistingTopic, Exposure, Placement, TopicPlacement
-from ..._summary import graded_warnings, placement_headline
+from ..._summary import few_per_code, graded_warnings, placement_headline
 from ..layout.grid import Column, counted
 from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
@@ -26,6 +26,10 @@ BROKER_ROWS = 6
 MOST_TOPICS = 20
 """A report of more topics has one row for all of the same shape."""
 MOST_NAMES = 3
+SHOWN_INFOS = ("MIN_ISR_NEEDS_ALL_REPLICAS", "REASSIGNMENT_IN_FLIGHT")
+"""The infos that may change the reader's mind about the topics."""
+MOST_PARTITIONS_FOR_INFOS = 100_000
+"""The findings of a larger placement take too long to read."""
 
 
 def write_placement(
@@ -45,6 +49,10 @@ def write_placement(
         page.lines([BLANK])
         write_summary(page, _facts(cluster, placement, detailed), is_marked=True)
     write_warnings(page, placement)
+    if sum(topic.partitions for topic in topics) <= MOST_PARTITIONS_FOR_INFOS:
+        infos = [(it.severity, it.code, it.message) for it in placement.findings if it.code in SHOWN_INFOS]
+        for line in few_per_code(infos):
+            page.paragraph(line)
     if any(topic.partition_bytes for topic in topics):
         write_not_checked(page, placement.not_checked)
     write_commands(page, commands)
