@@ -8,7 +8,18 @@ import pytest
 from enforced_cluster import PODS, EnforcedCluster
 from kafka_admins import kafka_python
 
-from podstripe import PlacementError, _native, apply_step, deploy_step, lease_step, load, parse, place, publish_step
+from podstripe import (
+    PlacementError,
+    _native,
+    apply_step,
+    deploy_step,
+    lease_step,
+    load,
+    parse,
+    place,
+    probe_step,
+    publish_step,
+)
 from podstripe.kafka import ExecutionError, read
 
 LOG = json.loads((Path(__file__).parents[2] / "tests/compat/rule-topic-1.json").read_text())
@@ -220,3 +231,10 @@ def test_enforce_does_not_call_a_cluster_compliant_whose_isolation_is_not_proven
     event = enforced.once(pods={"canary": [4, 5, 6]})
     assert (event.status, event.violations, event.findings[0].code) == ("incomplete", 0, "PODLESS_BROKER")
     assert enforced.once().status == "compliant"
+
+
+def test_a_probe_says_that_it_cannot_read_the_rule():
+    cluster = snapshot(ruleProblem="it has no leader")
+    with pytest.raises(PlacementError, match=r"the cluster's rule is unknown.*it has no leader"):
+        probe_step(cluster, 0)
+    assert probe_step(cluster, 0, canaries=[4]).status == "running"

@@ -206,7 +206,12 @@ fn canaries(request: &ProbeRequest, known: &[BrokerId]) -> Result<Vec<BrokerId>,
     ids.sort_unstable();
     ids.dedup();
     let unknown = missing(&ids, known);
-    if ids.is_empty() {
+    let published = request.cluster.settings.published.as_ref();
+    if let Some(problem) = published.and_then(|it| it.problem.as_ref()).filter(|_| ids.is_empty()) {
+        Err(invalid(&format!(
+            "the cluster's rule is unknown, so name the brokers with the new build: {problem}"
+        )))
+    } else if ids.is_empty() {
         Err(invalid(
             "no broker is a canary; give the pods and the canary rule, or the brokers with the new build",
         ))
