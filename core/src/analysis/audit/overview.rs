@@ -24,6 +24,7 @@ impl Audit {
             self.rack_line(),
             self.isolation_line(),
         ]);
+        lines.extend(self.quorum_line());
         lines.extend(rates.map(OverviewLine::write_rates));
         let problems = Problems { findings: &self.findings, causes: &self.causes };
         let partitions = count_of("partition", self.health.partitions);
@@ -85,6 +86,16 @@ impl Audit {
         OverviewLine::new("availability", text).marked(severity)
     }
 
+    /// Returns a line only if the quorum is at risk.
+    fn quorum_line(&self) -> Option<OverviewLine> {
+        let finding = self.findings.iter().find(|it| it.code == FindingCode::QuorumAtRisk)?;
+        let text = match finding.severity {
+            Severity::Info => "one failure can take its majority",
+            _ => "a voter is down or behind",
+        };
+        Some(OverviewLine::new("quorum", text).marked(Some(finding.severity)))
+    }
+
     fn disk_line(&self) -> OverviewLine {
         const LABEL: &str = "fullest disk";
         let Some(disk) = &self.fullest_disk else {
@@ -142,9 +153,10 @@ impl Audit {
             let condition = if lacks(NotChecked::IN_SYNC) { ", if all replicas are in sync" } else { "" };
             let noun = if is_rack { "rack" } else { "broker" };
             let more = if self.health.under_min_isr.unwrap_or(0) > 0 { " that works now" } else { "" };
+            let quorum = if self.quorum_line().is_some() { ", unless it stops the quorum" } else { "" };
             return OverviewLine::new(
                 label,
-                format!("any one {noun} can fail without {outcome}{more}{condition}"),
+                format!("any one {noun} can fail without {outcome}{more}{condition}{quorum}"),
             );
         };
         let subject = match &failure.rack {

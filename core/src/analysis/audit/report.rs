@@ -18,6 +18,7 @@ use super::{
     failures::Failures,
     health::HealthCount,
     leaders::Leadership,
+    quorum::{quorum_at_risk, unchecked_quorum},
     relief::Relief,
     result::Audit,
     skews,
@@ -42,7 +43,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
-    state::{ClusterState, Leader, NO_SIZES, PartitionState, ReplicaCounts, Row, TopicState},
+    state::{ClusterState, Leader, NO_SIZES, PartitionState, Quorum, ReplicaCounts, Row, TopicState},
 };
 
 /// Options for an audit.
@@ -61,17 +62,18 @@ pub struct AuditOptions {
 /// # Errors
 /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
-    let mut audit = audit_with(state, judge, options, (None, &DiskLimits::default()))?;
+    let mut audit = audit_with(state, judge, options, (None, &DiskLimits::default()), None)?;
     audit.summarize(None);
     Ok(audit)
 }
 
-/// Like [`audit`], with the log directories and their capacities, and without the overview.
+/// Like [`audit`], with the log directories, their capacities and the quorum, and without the overview.
 pub(crate) fn audit_with(
     state: &ClusterState,
     judge: &Judge<'_>,
     options: AuditOptions,
     (sizes, disks): (Option<&Sizes>, &DiskLimits),
+    quorum: Option<&Quorum>,
 ) -> Result<Audit, Error> {
     let mut audit = Audit { findings: failed_directories(sizes).into_iter().collect(), ..Audit::default() };
     let mut walk = Walk::new(judge, &mut audit);
@@ -81,6 +83,8 @@ pub(crate) fn audit_with(
     }
     let ledger = &Ledger::new(&ClusterState::default(), sizes, disks);
     let aims = walk.end(options, Relief { judge, current: state, sizes, ledger });
+    audit.findings.extend(quorum.and_then(|quorum| quorum_at_risk(judge, state, quorum)));
+    audit.not_checked.extend(unchecked_quorum(judge, quorum));
     audit.disks = ledger.rows();
     if audit.health.moving > 0 {
         audit.findings.extend(overflowing(judge, &Ledger::new(state, sizes, disks)));

@@ -31,6 +31,8 @@ codes! {
         ConflictingPodRules = "CONFLICTING_POD_RULES",
         /// No coordinator is in the canary pod, so a new build's coordinators are first tested on a stable broker.
         CoordinatorsOutsidePod = "COORDINATORS_OUTSIDE_POD",
+        /// A plan moves replicas off a cordoned broker, because Kafka rejects a new assignment that keeps them.
+        CordonAddsMoves = "CORDON_ADDS_MOVES",
         /// Kafka rejects the creation or growth of a topic.
         CreationRejected = "CREATION_REJECTED",
         /// A demoted broker is or becomes the preferred leader of partitions.
@@ -185,7 +187,7 @@ codes! {
         ProbeUnavailable = "PROBE_UNAVAILABLE",
         /// A topic grows although Kafka, podstripe or a shared service depends on its partition count, or is created by hand.
         ProtectedTopic = "PROTECTED_TOPIC",
-        /// Restarting a voter would leave the controller quorum without a majority.
+        /// A voter of the controller quorum is down or behind, or one failure, restart or shutdown could take the majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
         /// The controller quorum has no majority without the canary pod, so a bad build there can stop the cluster.
         QuorumInPod = "QUORUM_IN_POD",
@@ -319,7 +321,6 @@ impl FindingCode {
             | Self::OfflinePartition
             | Self::PartialView
             | Self::ProtectedTopic
-            | Self::QuorumAtRisk
             | Self::QuorumInPod
             | Self::ReplicationFactorChange
             | Self::RestartBlocked
@@ -334,6 +335,7 @@ impl FindingCode {
             Self::IsolationBroken
             | Self::MinIsrNeedsAllReplicas
             | Self::NoIsolatedPartition
+            | Self::QuorumAtRisk
             | Self::ReplicaLacksData => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::InternalTopics
@@ -362,6 +364,7 @@ impl FindingCode {
             | Self::BrokerNotCordoned
             | Self::DemotedBroker
             | Self::DiskSkew
+            | Self::CordonAddsMoves
             | Self::DiskUseHigh
             | Self::HotLeader
             | Self::RackDependency

@@ -48,6 +48,9 @@ impl NotChecked {
     };
     /// Whether a rollout keeps a majority of the controllers running.
     pub(crate) const QUORUM: Self = Self { what: "the controller quorum", needs: "the ids of its voters" };
+    /// Whether the quorum is healthy, and survives the failure of a broker or rack.
+    pub(crate) const QUORUM_HEALTH: Self =
+        Self { what: "the controller quorum", needs: "a snapshot, or the output of kafka-metadata-quorum" };
     /// Whether the voters that are not brokers are running.
     pub(crate) const VOTERS: Self =
         Self { what: "whether dedicated controllers are running", needs: "a new snapshot of the cluster" };

@@ -33,6 +33,20 @@ pub(super) fn refilled(
     findings
 }
 
+/// Reports the emptied brokers that are also controllers, because the next step is usually to shut them down.
+pub(super) fn retired_voters(known: &Known<'_>, goal: &PlanGoal) -> Option<Finding> {
+    let voters = &known.details?.quorum.as_ref()?.voters;
+    let ids: Vec<BrokerId> = goal.retires().iter().copied().filter(|id| voters.contains(id)).collect();
+    let message = format!(
+        "{} {} also in the controller quorum, which a drain does not change; keep each voter running until another \
+         node has replaced it",
+        named(&ids),
+        are(ids.len())
+    );
+    (!ids.is_empty())
+        .then(|| Finding::new(FindingCode::QuorumAtRisk, Severity::Info, message).with_brokers(ids))
+}
+
 /// Reports the partitions that get a demoted broker as their preferred leader.
 pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, judge: &Judge<'_>) -> Option<Finding> {
     let (mut ids, mut count) = (BTreeSet::new(), 0_u64);

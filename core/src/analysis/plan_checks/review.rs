@@ -7,7 +7,7 @@ use super::{
     creation::{Creation, already_created, check_creations, split},
     failed_replicas::check_failed_replicas,
     in_sync::check_in_sync,
-    marked_brokers::{incomplete_drain, promoted, refilled},
+    marked_brokers::{incomplete_drain, promoted, refilled, retired_voters},
     new_replicas::{check_new_replicas, full_disks},
     origin::{other_cluster, stale_moves},
     outcome::Review,
@@ -66,6 +66,7 @@ impl Review {
         excuse_skews(&moves, known, &ledger, &mut review.findings)?;
         review.findings.extend(unfit_receivers(rows, &topics, known));
         review.findings.extend(refilled(&moves, &topics, known, &details.goal));
+        review.findings.extend(retired_voters(known, &details.goal));
         review.findings.extend(known.judge.and_then(|judge| promoted(rows, &topics, judge)));
         if let Some(current) = known.current {
             review.findings.extend(incomplete_drain(

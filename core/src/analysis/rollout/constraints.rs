@@ -17,7 +17,7 @@ use crate::{
         partitions::condition::in_sync,
     },
     cluster::BrokerId,
-    error::{listed, named},
+    error::{are, listed, named},
     sorting::CollectByInsertion as _,
     state::{ClusterState, PartitionState, Quorum},
 };
@@ -167,6 +167,20 @@ impl<'a> Constraints<'a> {
         let healthy = judge.healthy_voters(current, quorum);
         let brokers: Vec<BrokerId> = healthy.iter().filter(|id| judge.is_up(**id)).copied().collect();
         let (up, all) = (healthy.len(), quorum.voters.len());
+        if all > 0 && up <= all / 2 {
+            // Without a controller, the partitions of a restarted broker get no new leader.
+            let running: Vec<BrokerId> =
+                judge.index().ids().iter().copied().filter(|id| judge.is_up(*id)).collect();
+            self.blocked.extend(&running);
+            let message = format!(
+                "only {up} of the controller quorum's {all} voters {} known to be running, which is no majority; \
+                 bring the other voters back first. To see which are behind, run kafka-metadata-quorum describe --replication",
+                are(up)
+            );
+            return Some(
+                Finding::new(FindingCode::QuorumAtRisk, Severity::Warning, message).with_brokers(running),
+            );
+        }
         let spare = up.saturating_sub(all / 2 + 1);
         let members = brokers.iter().filter_map(|id| u32::try_from(judge.index().place(*id)?).ok()).collect();
         self.limits.insert((members, u32::try_from(spare.max(1)).unwrap_or(u32::MAX)));

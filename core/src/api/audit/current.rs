@@ -16,7 +16,7 @@ use crate::{
     error::Error,
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Part},
+    state::{ClusterState, LogDirs, Part, Quorum},
     value::{Note, NoteCode, Value},
 };
 
@@ -52,7 +52,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
 const PARTS: [Part; 2] = [Part::Topics, Part::Brokers];
 
 impl ClusterModel<'_> {
-    /// Audits the cluster's isolation, health, racks, balance and disks.
+    /// Audits the cluster's isolation, health, racks, balance and disks, and its controller quorum if that is known.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
@@ -81,7 +81,8 @@ impl ClusterModel<'_> {
             kafka_version: self.kafka_version(),
         };
         let mut audit = cluster.judged(|judge| {
-            let mut audit = analysis::audit_with(current, judge, options, (self.sizes(), &limits))?;
+            let quorum = self.details.quorum.as_ref();
+            let mut audit = analysis::audit_with(current, judge, options, (self.sizes(), &limits), quorum)?;
             audit.not_checked.extend(disks.not_checked(judge));
             Ok(audit)
         })?;
@@ -127,6 +128,7 @@ adapter! {
             disks(options.max_disk_percent),
             /// Failed directories are reported.
             log_dirs,
+            quorum,
         }
         /// The expected replication factor of every partition. Not checked if `None`.
         pub replication_factor: Option<usize> = None => options.replication_factor.map(|factor| factor as usize),

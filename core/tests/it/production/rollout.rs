@@ -19,8 +19,10 @@ fn no_step_stops_a_majority_of_the_voters() {
                 json!({"brokers": cluster, "current": current, "voters": voters, "allowDowntime": true}),
             );
             let groups: Vec<Vec<usize>> = serde_json::from_value(steps(&order)).unwrap();
+            // Without a majority, not even the brokers that are no voters restart.
+            assert_eq!(groups.is_empty(), 2 * (count - down) <= count, "{order}");
             let most =
-                groups.iter().map(|group| group.iter().filter(|id| **id <= count).count()).max().unwrap();
+                groups.iter().map(|group| group.iter().filter(|id| **id <= count).count()).max().unwrap_or(0);
             let can_spare = 2 * (count - down - 1) > count;
             assert!(
                 if can_spare { most > 0 && 2 * (count - down - most) > count } else { most == 0 },

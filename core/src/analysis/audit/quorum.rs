@@ -1,0 +1,51 @@
+//! Checks the controller quorum, without which no partition can get a new leader.
+
+use alloc::{format, string::String, vec::Vec};
+
+use crate::{
+    analysis::{Finding, FindingCode, Judge, NotChecked, QuorumReach, Severity},
+    cluster::BrokerId,
+    error::listed,
+    state::{ClusterState, Quorum, missing},
+    value::brief,
+};
+
+/// Reports the voters that are down or behind, or else a broker or rack that the majority depends on.
+pub(super) fn quorum_at_risk(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum) -> Option<Finding> {
+    let unhealthy = missing(&quorum.voters, &judge.healthy_voters(current, quorum));
+    if !unhealthy.is_empty() {
+        // It is no error, because the output of `--status` does not say which of the followers is behind.
+        let message =
+            format!("the controller quorum has a voter that is down or behind; check {}", listed(&unhealthy));
+        return Some(Finding::new(FindingCode::QuorumAtRisk, Severity::Warning, message));
+    }
+    let message = format!(
+        "if {} fails, the controller quorum loses its majority, and no partition can get a new leader",
+        vital_part(judge, current, quorum)?
+    );
+    Some(Finding::new(FindingCode::QuorumAtRisk, Severity::Info, message))
+}
+
+/// Names a broker, or else a rack, without which the quorum has no majority. The racks of dedicated controllers are unknown.
+fn vital_part(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum) -> Option<String> {
+    let is_lost_without = |fails: &dyn Fn(BrokerId) -> bool| {
+        QuorumReach::new(judge, current, quorum, fails).keeps_majority == Some(false)
+    };
+    let brokers: Vec<BrokerId> = quorum.voters.iter().copied().filter(|id| judge.is_up(*id)).collect();
+    // All voters are healthy, so one stands for all.
+    let first = *brokers.first()?;
+    if is_lost_without(&|id| id == first) {
+        return Some(format!("broker {first}"));
+    }
+    let rack_of = |id| judge.broker(id).filter(|_| judge.knows_racks())?.rack.name();
+    let mut racks = brokers.iter().filter_map(|id| rack_of(*id));
+    let rack = racks.find(|rack| is_lost_without(&|id| rack_of(id) == Some(rack)))?;
+    Some(format!("rack {}", brief(rack)))
+}
+
+/// Returns the check that is skipped if the input does not show whether the voters are running.
+pub(super) fn unchecked_quorum(judge: &Judge<'_>, quorum: Option<&Quorum>) -> Option<NotChecked> {
+    let Some(quorum) = quorum else { return Some(NotChecked::QUORUM_HEALTH) };
+    let has_dedicated = quorum.voters.iter().any(|id| judge.broker(*id).is_none());
+    (quorum.lagging.is_none() && has_dedicated).then_some(NotChecked::VOTERS)
+}
