@@ -4,8 +4,9 @@ import json
 from collections import Counter
 
 import pytest
+from test_balance import GB, brokers_in, snapshot as snapshot_of
 from test_cli_common import podstripe
-from test_goals import stock
+from test_goals import ROWS, stock
 from uneven_clusters import Broker, generate
 
 from podstripe import PlacementError, Topic, apply_step, load, parse, publish_step, read_brokers
@@ -252,3 +253,50 @@ def test_place_does_not_advise_creating_a_topic_that_exists():
     for name, is_advised in [("t", False), ("new", True)]:
         out = podstripe("place", "--snapshot", "-", "--topic", name, *counts, stdin=snapshot).out
         assert ("podstripe apply" in out) == is_advised
+
+
+@pytest.mark.parametrize(("factor", "is_shown"), [("2", True), ("3", False)])
+def test_place_says_that_a_topic_needs_all_its_replicas(factor, is_shown):
+    topic = ("--topic", "new", "--topic-config", "min.insync.replicas=2")
+    counts = ("--partitions", "1", "--replication-factor", factor)
+    ended = podstripe("place", "--snapshot", "-", *topic, *counts, stdin=snapshot_of(brokers_in("abc")))
+    assert ended.code == 0 and ("info MIN_ISR_NEEDS_ALL_REPLICAS: new:" in ended.out) == is_shown
+
+
+RULE_TOPIC = {"__podstripe_rule": [([2, 3, 4], 1000)]}
+
+
+@pytest.mark.parametrize("state", ["cordoned", "fenced"])
+def test_a_broker_that_cannot_be_filled_stays_retiring(state):
+    brokers = [{**it, state: it["id"] == 10} for it in brokers_in("abcabcabca")]
+    # Broker 1 leads every partition that it has, so a fill would also reorder replicas.
+    cluster = load(snapshot_of(brokers, {"t": [(row, GB) for row in ROWS]}, drained=[10]))
+    planned = cluster.fill([10])
+    assert not planned.moves and not planned.goal.restores
+    assert finding(planned, "UNAVAILABLE_BROKER").brokers == (10,)
+    assert cluster.after(planned).summary.settings.published.drained == (10,)
+
+
+def test_a_plan_without_moves_says_what_it_records():
+    cluster = load(snapshot_of(brokers_in("abca"), RULE_TOPIC))
+    step = apply_step(cluster.to_json(), 0, plan=cluster.drain([1]), first=True)
+    assert step.message == "record in topic __podstripe_rule that broker 1 is retiring; no partition has to change"
+
+
+@pytest.mark.parametrize("topics", [{}, {"t": [(row, GB) for row in ROWS]}])
+def test_recommend_does_not_count_the_rule_topic(topics):
+    without, with_it = (load(snapshot_of(brokers_in("abcabcabc"), topics | more)) for more in ({}, RULE_TOPIC))
+    expected, found = (it.recommend(max_exposure_percent=20).choices[0] for it in (without, with_it))
+    assert found.coverage == expected.coverage and found.coverage.topics.whole == len(topics)
+
+
+def test_a_plan_for_some_topics_does_not_take_the_rule_topic_for_one_of_kafkas():
+    cluster = load(snapshot_of(brokers_in("abcabc"), RULE_TOPIC | {"t": [([1, 2, 3], GB)]}))
+    assert [it.topic for it in cluster.drain([2], exclude_topics=["t"]).moves] == ["__podstripe_rule"]
+
+
+@pytest.mark.parametrize(("drained", "is_reported"), [(1, True), (3, False)])
+def test_a_plan_says_that_a_cordon_adds_moves(drained, is_reported):
+    planned = load(snapshot_of(brokers_in("abcabc", cordoned=[3]), {"t": [([1, 2, 3], GB)]})).drain([drained])
+    assert 3 in planned.moves[0].removed
+    assert [it.brokers for it in planned.findings if it.code == "CORDON_ADDS_MOVES"] == ([(3,)] if is_reported else [])

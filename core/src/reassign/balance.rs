@@ -26,6 +26,10 @@ use crate::{
 impl Planner<'_> {
     /// Gives these sorted brokers their share.
     pub(super) fn fill(&mut self, brokers: &[BrokerId]) -> Result<(), Error> {
+        // Otherwise the plan would only reorder the replicas of other brokers.
+        if !brokers.iter().any(|id| self.judge.takes_replicas(*id)) {
+            return Ok(());
+        }
         self.collect_movable()?;
         let is_limited = self.limits.bound_moves();
         let (small, left) =

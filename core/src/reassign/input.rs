@@ -2,9 +2,9 @@
 
 use super::goal::{Goal, Limits};
 use crate::{
-    analysis::{DiskLimits, KafkaVersion, Known, Sizes},
+    analysis::{DiskLimits, Judge, KafkaVersion, Known, Sizes},
     cluster::BrokerId,
-    state::{ClusterState, Marks, PlanGoal},
+    state::{ClusterState, PlanGoal, takes_replicas},
 };
 
 /// The inputs of a planner, besides the brokers and rules.
@@ -51,8 +51,9 @@ impl<'a> PlanInput<'a> {
         }
     }
 
-    /// Returns the goal that the plan states, on a cluster with these marks.
-    pub(super) fn stated_goal(&self, marks: &Marks) -> PlanGoal {
+    /// Returns the goal that the plan states. A broker that is down or cordoned does not return to service.
+    pub(super) fn stated_goal(&self, judge: &Judge<'_>) -> PlanGoal {
+        let marks = judge.marks();
         let mut stated = PlanGoal::NONE;
         match self.goal {
             Goal::Drain(brokers) => {
@@ -68,6 +69,7 @@ impl<'a> PlanInput<'a> {
             Goal::ReplicationFactor(factor) => stated.replication_factor = u32::try_from(*factor).ok(),
             Goal::Isolate | Goal::Fix => {}
         }
+        stated.restores.retain(|id| judge.broker(*id).is_some_and(takes_replicas));
         stated.some_topics =
             self.limits.has_topic_filter() && !(stated.empties.is_empty() && stated.demotes.is_empty());
         stated

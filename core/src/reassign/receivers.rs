@@ -6,7 +6,7 @@ use super::{answer::Reassigned, goal::Goal, input::PlanInput};
 use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, canary_brokers},
     cluster::BrokerId,
-    error::{are, named},
+    error::{are, count_of, named},
 };
 
 /// Returns whether the planner chooses the brokers that get replicas.
@@ -77,6 +77,24 @@ pub(super) fn filled_unnamed(
     );
     (chooses_receivers(input) && !ids.is_empty())
         .then(|| Finding::new(FindingCode::EmptyBrokerFilled, Severity::Info, message).with_brokers(ids))
+}
+
+/// Reports the replicas that leave a cordoned broker, unless the plan is meant to drain it.
+pub(super) fn moved_by_cordon(judge: &Judge<'_>, planned: &Reassigned) -> Option<Finding> {
+    let drained = planned.goal.as_ref().map_or(&[][..], |goal| &goal.empties);
+    let is_cordoned =
+        |id: &BrokerId| judge.broker(*id).is_some_and(|it| it.cordoned) && !drained.contains(id);
+    let copying = planned.moves.iter().filter(|it| !it.added.is_empty());
+    let mut ids: Vec<BrokerId> = copying.flat_map(|it| &it.removed).copied().filter(is_cordoned).collect();
+    let replicas = count_of("replica", ids.len());
+    ids.sort_unstable();
+    ids.dedup();
+    let message = format!(
+        "the plan moves {replicas} off cordoned {}, because a changed partition cannot keep a replica there",
+        named(&ids)
+    );
+    (!ids.is_empty())
+        .then(|| Finding::new(FindingCode::CordonAddsMoves, Severity::Info, message).with_brokers(ids))
 }
 
 /// Reports the brokers that are down and keep replicas in `fix` or `fill`, which cannot tell whether they will return.

@@ -15,7 +15,9 @@ use super::{
     planner::Planner,
     podless::{podless_bystanders, podless_replicas},
     pools::Pools,
-    receivers::{Shortfalls, chooses_receivers, filled_unnamed, kept_while_down, left_empty},
+    receivers::{
+        Shortfalls, chooses_receivers, filled_unnamed, kept_while_down, left_empty, moved_by_cordon,
+    },
     search::{rebalance::Rebalanced, removals::polish, setup::Scope},
 };
 use crate::{
@@ -34,7 +36,7 @@ use crate::{
 ///
 /// Retiring brokers get replicas only if the caller names them. So do those without a working disk, unless the goal needs them.
 pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigned, Error> {
-    let stated = input.stated_goal(judge.marks());
+    let stated = input.stated_goal(judge);
     let mut avoided = Vec::new();
     if chooses_receivers(input) {
         avoided.extend(without_directory(input.sizes));
@@ -165,6 +167,7 @@ fn checked(
         review.findings.extend(disks.findings().filter(|finding| finding.code == FindingCode::DirectorySkew));
     }
     result.findings.extend(filled_unnamed(judge, input, &result));
+    result.findings.extend(moved_by_cordon(judge, &result));
     if matches!(goal, Goal::Fix | Goal::Fill(_)) && !input.rebalances {
         result.findings.extend(kept_while_down(judge, &result));
     }

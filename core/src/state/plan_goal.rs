@@ -64,10 +64,15 @@ impl PlanGoal {
         if self.some_topics { &[] } else { &self.empties }
     }
 
+    /// Returns the brokers that are demoted afterwards.
+    pub(crate) fn leaves_demoted(&self) -> &[BrokerId] {
+        if self.some_topics { &[] } else { &self.demotes }
+    }
+
     /// Returns the goal of the rollback, which returns the emptied and demoted brokers to service. `old_factor` is the
     /// replication factor that the plan's partitions had, if they all had the same.
     pub(crate) fn reversed(&self, old_factor: Option<u32>) -> Self {
-        let restores = if self.some_topics { Vec::new() } else { [&*self.empties, &self.demotes].concat() };
+        let restores = [self.retires(), self.leaves_demoted()].concat();
         Self { restores, replication_factor: self.replication_factor.and(old_factor), ..Self::NONE }
     }
 }

@@ -6,7 +6,7 @@ use super::{
     adopt::adopt,
     create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
-    goal::{records, with_follow_up},
+    goal::{recorded_text, records, with_follow_up},
     handovers,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
     leftovers::leftovers,
@@ -227,7 +227,10 @@ fn without_moves(
     let step = if request.clear_throttles && !leftovers.is_empty() {
         ApplyStep { records, ..ApplyStep::new(StepStatus::Confirm, CLEAR).with_findings(leftovers, None) }
     } else if !records.is_empty() && observed.topics.contains_key(RULE_TOPIC) {
-        let message = format!("record the plan's goal in topic {RULE_TOPIC}; no partition has to change");
+        let message = format!(
+            "record in topic {RULE_TOPIC} that {}; no partition has to change",
+            recorded_text(&run.goal)
+        );
         ApplyStep { records, ..ApplyStep::new(StepStatus::Confirm, message) }
     } else if !run.rates.is_empty() {
         ApplyStep::new(StepStatus::Running, "restoring the throttles of the previous run")

@@ -21,6 +21,21 @@ pub(super) fn records(observed: &Observed<'_>, goal: &PlanGoal) -> Vec<RuleRecor
     mark_records(&published.marks(), &published.marks().after(goal))
 }
 
+/// Says what the records of a goal state, such as "broker 3 is retiring".
+pub(super) fn recorded_text(goal: &PlanGoal) -> String {
+    let mut parts = Vec::new();
+    for (ids, state) in [
+        (goal.retires(), "retiring"),
+        (goal.leaves_demoted(), "demoted"),
+        (&goal.restores, "back in service"),
+    ] {
+        if !ids.is_empty() {
+            parts.push(format!("{} {} {state}", named(ids), are(ids.len())));
+        }
+    }
+    parts.join(" and ")
+}
+
 /// Adds what a finished run has left to do.
 pub(super) fn with_follow_up(
     mut step: ApplyStep,
