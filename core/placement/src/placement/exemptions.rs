@@ -2,7 +2,8 @@
 
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
-use super::RULE_TOPIC;
+/// The topic in which a cluster keeps its published rule and its lease.
+pub const RULE_TOPIC: &str = "__podstripe_rule";
 
 /// The topics that a rule exempts. None of their partitions matches the rule, so all stay out of its pod.
 ///

@@ -235,11 +235,8 @@ pub struct IsolationRule {
     pub matcher: Matcher,
 }
 
-/// The topic in which a cluster keeps its published rule and its lease.
-pub const RULE_TOPIC: &str = "__podstripe_rule";
-
 impl IsolationRule {
-    /// Returns whether the whole topic stays out of the pod. [`RULE_TOPIC`] always does.
+    /// Returns whether the whole topic stays out of the pod. [`RULE_TOPIC`](super::RULE_TOPIC) always does.
     #[must_use]
     pub fn exempts(&self, topic: &str) -> bool {
         self.matcher.exemptions().keeps_out(topic)
