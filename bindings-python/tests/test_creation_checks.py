@@ -62,21 +62,21 @@ def with_moves(*partitions):
     return json.dumps(moving)
 
 
-def test_growth_waits_while_every_partition_has_more_replicas():
-    placed = load(with_moves(0, 1)).add_partitions("a.b", 1)
+@pytest.mark.parametrize("partitions", [[0], [0, 1]])
+def test_growth_waits_for_a_move_of_the_first_partition(partitions):
+    placed = load(with_moves(*partitions)).add_partitions("a.b", 1)
     assert "being reassigned; wait" in warned(placed)["CREATION_REJECTED"].message
     assert serious(placed) == [("CREATION_REJECTED", "error")]
 
 
-@pytest.mark.parametrize("partition", [0, 1])
-def test_kafka_decides_about_growth_while_only_some_partitions_have_more_replicas(partition):
+def test_kafka_decides_about_growth_while_another_partition_has_more_replicas():
     # The controller compares with one partition, which the order of a hash table selects.
-    placed = load(with_moves(partition)).add_partitions("a.b", 1)
-    step = stepped(placed, with_moves(partition))
+    placed = load(with_moves(1)).add_partitions("a.b", 1)
+    step = stepped(placed, with_moves(1))
     assert step.status == "confirm" and not serious(placed)
     for result in (placed, step):
         (found,) = (it for it in result.findings if it.code == "REASSIGNMENT_IN_FLIGHT")
-        assert f"Kafka may reject this, because partition {partition} has 4 replicas" in found.message
+        assert "Kafka may reject this, because partition 1 has 4 replicas" in found.message
 
 
 @pytest.mark.parametrize(

@@ -83,8 +83,9 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
             assert read_itself["indirect"]["quorum"]["keepsMajority"] is True
             read_itself["indirect"] |= {"quorum": None, "groups": None}
         if command.startswith("audit"):
-            # Only the live cluster shows capacities.
+            # Only the live cluster shows capacities and the quorum.
             assert from_texts["notChecked"].pop()["what"] == "disk capacity"
+            assert from_texts["notChecked"].pop()["what"] == "the controller quorum"
             assert from_texts["fullestDisk"] is None and read_itself["fullestDisk"]["percentNumber"] > 0
             by_sizes = ["overview", "fullestDisk", "busiestLeader", "disks"]
             if read_itself["fullestDisk"]["percentNumber"] >= 90:

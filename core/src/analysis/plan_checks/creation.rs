@@ -127,13 +127,9 @@ pub(super) fn check_creations<'c>(
                 format!("its name collides with {other} in this plan, so Kafka may reject the later one");
             review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
         }
-        // It is no warning, so that `apply` asks Kafka.
-        if let Some(what) =
-            creation.existing.and_then(|state| other_count_while_moving(state, replicas.len()))
-        {
-            let what = format!("Kafka may reject this, because {what}");
-            review.findings.push(about(FindingCode::ReassignmentInFlight, Severity::Info, what));
-        }
+        review
+            .findings
+            .extend(creation.existing.and_then(|state| growth_while_moving(state, replicas.len())));
         for (name, _) in &creation.details.configs {
             if let Some(intended) = intended_name(name) {
                 let what =
@@ -260,7 +256,11 @@ fn rejection(
         }
     }
     let model = existing.and_then(|topic| topic.partitions.first()).filter(|it| it.partition == 0);
-    let factor = model.map_or(first.replicas.len(), PartitionState::target_count);
+    // `growth_while_moving` reports new partitions that have the target's replica count instead of the current one.
+    let factor = match model {
+        Some(model) if model.target_count() != first.replicas.len() => model.replicas.len(),
+        _ => first.replicas.len(),
+    };
     for row in creation.rows {
         if let Some((code, what, brokers)) = invalid_replicas(row.replicas, cluster.judge) {
             return Some((code, format!("partition {} {what}", row.partition), brokers));
@@ -270,30 +270,35 @@ fn rejection(
                 "partition {} has {}, but partition {} has {factor}",
                 row.partition,
                 count_of("replica", row.replicas.len()),
-                model.map_or(first.partition, |it| it.partition)
+                model.filter(|it| it.replicas.len() == factor).map_or(first.partition, |it| it.partition)
             ));
         }
-    }
-    let existing = existing.filter(|topic| topic.shows_all_partitions())?;
-    if existing.partitions.iter().all(|it| it.replicas.len() != factor) {
-        return reject(other_count_while_moving(existing, factor)?);
     }
     None
 }
 
-/// Explains why a reassignment can keep a topic from growing, if it can.
+/// Reports a reassignment that can keep a topic from growing by partitions with `factor` replicas.
 ///
-/// A `KRaft` controller requires as many replicas as one existing partition has at the moment. Which partition it takes
-/// depends on the order of a hash table.
-fn other_count_while_moving(topic: &TopicState, factor: usize) -> Option<String> {
+/// A `KRaft` controller requires as many replicas as one existing partition has at the moment. It takes the first in a hash
+/// table, which is partition 0 for many partition counts. Any other partition gives only an info, and `apply` asks Kafka.
+fn growth_while_moving(topic: &TopicState, factor: usize) -> Option<Finding> {
     let other = topic.partitions.iter().find(|it| it.replicas.len() != factor)?;
-    topic.partitions.iter().any(PartitionState::is_moving).then(|| {
-        format!(
-            "partition {} has {} instead of {factor} while the topic is being reassigned; wait until that has finished",
-            other.partition,
-            count_of("replica", other.replicas.len())
-        )
-    })
+    if !topic.partitions.iter().any(PartitionState::is_moving) {
+        return None;
+    }
+    let (code, severity) = if other.partition == 0 {
+        (FindingCode::CreationRejected, Severity::Error)
+    } else {
+        (FindingCode::ReassignmentInFlight, Severity::Info)
+    };
+    let message = format!(
+        "{}: Kafka may reject this, because partition {} has {} instead of {factor} while the topic is being \
+         reassigned; wait until that has finished",
+        topic.name,
+        other.partition,
+        count_of("replica", other.replicas.len())
+    );
+    Some(Finding::new(code, severity, message).with_topic(&topic.name))
 }
 
 fn invalid_replicas(
