@@ -26,8 +26,8 @@ def test_the_live_examples_read_and_change_a_cluster(tmp_path):
 
     def allow_a_full_disk(box):
         if box.has_full_disk():
-            for option in ("internal_topics=True", 'throttle="50MB"'):
-                changing.changes[option] = f"{option}, max_disk_percent=100"
+            changing.changes["isolate()"] = "isolate(max_disk_percent=100)"
+            changing.changes['throttle="50MB"'] = 'throttle="50MB", max_disk_percent=100'
 
     changing.before = allow_a_full_disk
     guide.follow("docs/python.md", tmp_path, {"isolate.journal": changing}, only_live=True)
