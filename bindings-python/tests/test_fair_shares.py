@@ -58,6 +58,23 @@ def test_the_tolerance_applies_to_the_share_that_a_small_rack_must_hold():
     assert copies(nearly_full.rebalance(bytes_only=True)) > 0
 
 
+@pytest.mark.parametrize(("on_seven", "capacity", "has_remedy"), [(101, 129, False), (110, 135, True)])
+def test_a_high_disk_in_a_small_rack_has_a_remedy_only_if_rebalance_moves(on_seven, capacity, has_remedy):
+    rows = [([1 + at % 3, 4 + at % 3, 7 if at < on_seven else 8], GB) for at in range(200)]
+    rows += [([1 + at % 3, 4 + at % 3, 7 + at % 2], GB // 100) for at in range(600)]
+    cluster = cluster_of("aaabbbcc", {"t": rows}, capacities=dict.fromkeys(range(1, 9), capacity * GB))
+    (cause,) = (it for it in cluster.audit().causes if it.code == "DISK_USE_HIGH")
+    assert bool(cause.remedy) == bool(copies(cluster.rebalance(bytes_only=True))) == has_remedy
+
+
+@pytest.mark.parametrize("on_new_broker", [0, 1])
+def test_new_brokers_do_not_make_even_leaders_a_warning(on_new_broker):
+    # Broker 1 leads many small partitions, and as many bytes as brokers 2 and 3.
+    rows = [([1, 2, 3], GB)] * 100 + [([2, 3, 1], 10 * GB)] * 10 + [([3, 1, 2], 10 * GB)] * 10
+    rows += [([2, 3, 4], 1)] * on_new_broker
+    assert codes(cluster_of("------", {"t": rows}).audit())["LEADER_SKEW"] == "info"
+
+
 def test_a_small_rack_that_must_hold_the_largest_topics_is_no_warning():
     cluster = cluster_of("aaaaaaabbbbbccc", capacities={id: 5000 * GB * (2 - id % 2) for id in range(1, 16)})
     large = [Topic(f"large{at}", 30, 3, expected_bytes=600 * GB) for at in range(4)]

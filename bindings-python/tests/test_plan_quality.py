@@ -61,7 +61,7 @@ def test_no_plan_or_batch_overfills_a_disk_silently(job, brokers, seed):
 
     over, errors = overfilled(cluster, cluster.rows, cluster.after(planned.plan), percent), disk_errors(planned)
     assert over.keys() == errors.keys() and not (over and job in ("fill", "rebalance"))
-    assert all(f"broker {id} " in errors[id] and f" {excess} bytes" in errors[id] for id, excess in over.items())
+    assert all(f"broker {id} " in errors[id] and f"({excess} bytes)" in errors[id] for id, excess in over.items())
 
     for options in ({}, {"isolated": "first", "max_partitions": 4 * brokers}, {"max_moves_per_broker": 8}):
         split, rows, over = podstripe.batches(**request, **options), cluster.rows, {}

@@ -90,6 +90,20 @@ impl SetBytes<'_> {
                 own += weight(topic, now) * (leads(row.replicas) - leads(&now.target()));
             }
         }
-        Some(own.saturating_mul(FAIR * skew.portions.len() as i128) / all.max(1))
+        Some(own.saturating_mul(self.possible_leaders(skew)) / all.max(1))
+    }
+
+    /// Returns the number of brokers that can share the leaders, times `FAIR`.
+    ///
+    /// A broker leads only partitions that it holds. One with fewer replicas than an even share of the leaders counts in part.
+    fn possible_leaders(&self, skew: &Skew) -> i128 {
+        let total: u64 = skew.portions.iter().map(|it| it.count).sum();
+        let even = i128::from(total / skew.portions.len().max(1) as u64).max(1);
+        let mut possible = 0;
+        for portion in &skew.portions {
+            let load = self.loads.iter().find(|load| load.broker == portion.broker);
+            possible += load.map_or(even, |load| load.holding.replicas.min(even));
+        }
+        possible * FAIR / even
     }
 }

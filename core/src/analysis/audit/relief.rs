@@ -41,14 +41,21 @@ pub(crate) struct Relief<'a> {
 }
 
 impl Relief<'_> {
-    /// Returns whether moves within its pod can bring a broker's disk below the limit.
-    pub(crate) fn frees_disk(&self, giver: BrokerId) -> bool {
+    /// Returns whether moves within its pod can bring a broker's disk below the limit. `is_full` means that the planners
+    /// use the same limit.
+    pub(crate) fn frees_disk(&self, giver: BrokerId, is_full: bool) -> bool {
         let limit = self.ledger.preferred_percent();
         // `rebalance` leaves a broker alone that is within the tolerance of its pod's mean.
         let highest_mean = u32::try_from(i128::from(limit) * FAIR / HIGHEST).unwrap_or(0);
         let spare: i128 = self.peers(giver).filter_map(|id| self.ledger.room(id, highest_mean)).sum();
         let surplus = self.ledger.room(giver, limit).map_or(0, |room| -room);
-        spare > 0 && surplus > 0 && self.sheds_bytes(giver, surplus, &|id| self.ledger.room(id, limit))
+        if spare <= 0 || surplus <= 0 {
+            return false;
+        }
+        // Unless a disk is full, the tolerance applies to the share that the racks allow, which may be far above that mean.
+        let goal = if is_full { limit } else { highest_mean };
+        let room = |id| self.ledger.room(id, goal);
+        self.sheds_bytes(giver, room(giver).map_or(0, |room| -room), &room)
     }
 
     /// Returns whether the brokers of its pod can take `surplus` from a broker, given the room that each has.

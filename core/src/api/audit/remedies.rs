@@ -47,15 +47,16 @@ impl ClusterModel<'_> {
     fn can_free_disk(&self, code: FindingCode, findings: &[Finding], options: &AuditOptions) -> bool {
         let (Some(current), Some(sizes)) = (self.topics(), self.sizes()) else { return false };
         let mut limits = self.disk_limits(options.max_disk_percent);
-        if code == FindingCode::DiskUseHigh {
+        let is_full = code != FindingCode::DiskUseHigh;
+        if !is_full {
             limits.max_percent = Some(CurrentUse::new(&limits).high_percent());
         }
         let ledger = &Ledger::new(&ClusterState::default(), sizes, &limits);
         let full = findings.iter().filter(|finding| finding.code == code);
         let mut brokers = full.flat_map(|finding| &finding.brokers).take(MOST_DISKS);
-        let frees = self
-            .cluster
-            .judged(|judge| Ok(brokers.any(|id| Relief { judge, current, sizes, ledger }.frees_disk(*id))));
+        let frees = self.cluster.judged(|judge| {
+            Ok(brokers.any(|id| Relief { judge, current, sizes, ledger }.frees_disk(*id, is_full)))
+        });
         frees.unwrap_or(false)
     }
 
