@@ -72,8 +72,9 @@ impl ClusterModel<'_> {
         let scope = PlanOptions::default()
             .topics((!remedy.topics.is_empty()).then(|| remedy.topics.clone()))
             .internal_topics(remedy.internal_topics == Some(true));
-        // Racks can wait for more brokers, so their remedy must stay within the limit of `apply`.
-        let default_limit = (cause.code == FindingCode::RacksNarrow).then_some(APPLY_DISK_PERCENT);
+        // Racks and infos can wait for more brokers, so their remedies must stay within the limit of `apply`.
+        let can_wait = cause.code == FindingCode::RacksNarrow || cause.severity == Severity::Info;
+        let default_limit = can_wait.then_some(APPLY_DISK_PERCENT);
         let disks = self.disk_limits(options.max_disk_percent.or(default_limit));
         let task = self.task(goal, &scope).ok()?;
         let input = PlanInput {

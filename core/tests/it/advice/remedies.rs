@@ -138,6 +138,20 @@ fn every_remedy_works_when_it_is_followed() {
 }
 
 #[test]
+fn the_remedy_of_an_info_stays_within_the_disk_limit_of_apply() {
+    let dice = &mut Dice::new(1);
+    let mut cluster = Cluster::new(dice, 6, 0);
+    cluster.add(dice, "single", 6, 1);
+    // Three replicas take three times the space: 75% of each disk, or 96%.
+    for (percent, has_remedy) in [(25, true), (32, false)] {
+        cluster.fill_disks_to(percent);
+        let cause = &call("audit", &cluster.snapshot(), &json!({}))["causes"][0];
+        assert_eq!(cause["code"], "UNREPLICATED_TOPIC");
+        assert_eq!(!cause["remedy"].is_null(), has_remedy, "{cause}");
+    }
+}
+
+#[test]
 fn a_failed_log_directory_is_the_cause_of_its_lagging_replicas() {
     let mut cluster = Cluster::new(&mut Dice::new(1), 6, 4);
     cluster.topics[0].partitions[0].replicas = vec![1, 2, 3];
