@@ -85,4 +85,19 @@ class GroupAssignorTest {
     assertEquals(assignor.assign(separate, separate).members(), assigned);
     assertEquals(Set.of(9, 19), assigned.get("canary").partitions().get(new Uuid(7, 11)));
   }
+
+  @Test
+  void rangeGivesAMemberTheSamePartitionsOfEveryTopic() {
+    var assignor = new CanaryGroupAssignor();
+    assignor.configure(Map.of("canary.interval", 7, "canary.assignor", "range"));
+    for (var type : SubscriptionType.values()) {
+      var group = new Group(type);
+      var assigned = assignor.assign(group, group).members();
+      assigned.forEach((id, own) -> {
+        assertEquals(TOPICS, own.partitions().keySet(), id);
+        assertEquals(1, Set.copyOf(own.partitions().values()).size(), id);
+      });
+      assertEquals(Set.of(6, 13), assigned.get("canary").partitions().get(new Uuid(7, 11)));
+    }
+  }
 }

@@ -79,6 +79,26 @@ class PluginsTest {
     assertEquals("[t-9, t-19]", after.get("canary").partitions().toString());
   }
 
+  @Test
+  void rangeKeepsJoinedTopicsTogether() {
+    Node[] nodes = {new Node(1, "localhost", 9092)};
+    List<String> topics = List.of("left", "right");
+    var infos = topics.stream().flatMap(name -> IntStream.range(0, 21).mapToObj(id -> new PartitionInfo(name, id, nodes[0], nodes, nodes)));
+    Map<String, Subscription> subscriptions = new HashMap<>();
+    var member = new CanaryAssignor();
+    for (String id : List.of("a", "b", "c", "canary")) {
+      member.configure(Map.of("canary.interval", 10, "canary.traffic", id.equals("canary") ? id : "other", "canary.assignor", "range"));
+      subscriptions.put(id, new Subscription(topics, member.subscriptionUserData(Set.copyOf(topics))));
+    }
+    var cluster = new Cluster("c", List.of(nodes), infos.toList(), Set.of(), Set.of());
+    Map<Integer, String> readers = new HashMap<>();
+    member.assign(cluster, new GroupSubscription(subscriptions)).groupAssignment().forEach((id, own) ->
+        own.partitions().forEach(it -> assertEquals(id, readers.computeIfAbsent(it.partition(), unused -> id), it.toString())));
+    assertEquals(21, readers.size());
+    assertEquals("canary", readers.get(19));
+    assertThrows(ConfigException.class, () -> member.configure(Map.of("canary.interval", 10, "canary.assignor", "sticky")));
+  }
+
   @SuppressWarnings("removal")
   private Map<String, Assignment> rebalance(int generation, String... ids) {
     Map<String, Subscription> subscriptions = new HashMap<>();

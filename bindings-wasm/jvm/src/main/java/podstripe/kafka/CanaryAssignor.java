@@ -25,7 +25,7 @@ import podstripe.Podstripe;
  * Assigns canary partitions to a group's canary members, and the rest to the other members.
  *
  * <p>Set it as every member's {@code partition.assignment.strategy}, with {@code canary.interval} and {@code
- * canary.traffic} ("canary" or "other").
+ * canary.traffic} ("canary" or "other"). If the members join topics, also set {@code canary.assignor=range}.
  */
 public final class CanaryAssignor implements ConsumerPartitionAssignor, Configurable {
   private static final JsonMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
@@ -100,7 +100,7 @@ public final class CanaryAssignor implements ConsumerPartitionAssignor, Configur
         .map(name -> new AssignPartitionsRequestTopic(name, cluster.partitionCountForTopic(name)))
         .toList();
     Map<String, Assignment> assignments = new HashMap<>();
-    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(canary.rule());
+    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(canary.rule()).withAssignor(canary.assignor());
     for (var member : podstripe.assignPartitions(request).members()) {
       List<TopicPartition> partitions = new ArrayList<>();
       member.partitions().forEach((topic, ids) -> ids.forEach(id -> partitions.add(new TopicPartition(topic, id))));

@@ -27,7 +27,8 @@ import podstripe.PodstripeException;
  *
  * <p>Add it to the brokers' {@code group.consumer.assignors} and set {@code canary.interval} there. Consumers select it with
  * {@code group.remote.assignor=podstripe-canary}. A member is a canary if its {@code group.instance.id} starts with the brokers'
- * {@code canary.instance.id.prefix}, which defaults to "canary".
+ * {@code canary.instance.id.prefix}, which defaults to "canary". If any of these groups joins topics, set {@code
+ * canary.assignor=range} on the brokers.
  */
 public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor, Configurable {
   private final Podstripe podstripe = new Podstripe();
@@ -79,7 +80,7 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
         .filter(topic -> describer.numPartitions(topic) > 0)
         .map(topic -> new AssignPartitionsRequestTopic(topic.toString(), describer.numPartitions(topic)))
         .toList();
-    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(settings.rule());
+    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(settings.rule()).withAssignor(settings.assignor());
     Map<String, MemberAssignment> assignments = new HashMap<>();
     try {
       for (var member : podstripe.assignPartitions(request).members()) {

@@ -16,7 +16,8 @@ import podstripe.Canary;
 import podstripe.Exemptions;
 
 /** The settings of the plug-ins. {@code preserveKeys} is null if it is not set. */
-record CanarySettings(int interval, boolean isCanary, Boolean preserveKeys, String instanceIdPrefix, Exemptions exempt) {
+record CanarySettings(
+    int interval, boolean isCanary, Boolean preserveKeys, String instanceIdPrefix, Exemptions exempt, String assignor) {
   private static final ConfigDef KNOWN = new ConfigDef()
       .define("canary.interval", Type.INT, NO_DEFAULT_VALUE, Range.atLeast(0), Importance.HIGH, "One partition in N is a canary")
       .define("canary.traffic", Type.STRING, "other", ValidString.in("canary", "other"), Importance.HIGH, "Whether this client is a canary")
@@ -24,6 +25,7 @@ record CanarySettings(int interval, boolean isCanary, Boolean preserveKeys, Stri
       .define("canary.exempt.topics", Type.LIST, "", Importance.MEDIUM, "Topics without canary partitions")
       .define("canary.exempt.prefixes", Type.LIST, "", Importance.MEDIUM, "Prefixes of topics without canary partitions")
       .define("canary.exempt.internal", Type.BOOLEAN, false, Importance.LOW, "Whether internal topics are exempt")
+      .define("canary.assignor", Type.STRING, "uniform", ValidString.in("uniform", "range"), Importance.HIGH, "Joins need range")
       .define("canary.instance.id.prefix", Type.STRING, "canary", new NonEmptyString(), Importance.HIGH, "Marks canary members");
 
   static CanarySettings of(Map<String, ?> settings) {
@@ -34,7 +36,8 @@ record CanarySettings(int interval, boolean isCanary, Boolean preserveKeys, Stri
         (Boolean) own.get("canary.preserve.keys"),
         (String) own.get("canary.instance.id.prefix"),
         new Exemptions(
-            names(own, "canary.exempt.topics"), names(own, "canary.exempt.prefixes"), (Boolean) own.get("canary.exempt.internal")));
+            names(own, "canary.exempt.topics"), names(own, "canary.exempt.prefixes"), (Boolean) own.get("canary.exempt.internal")),
+        (String) own.get("canary.assignor"));
   }
 
   private static List<String> names(Map<String, Object> own, String setting) {
