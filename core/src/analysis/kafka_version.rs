@@ -66,6 +66,14 @@ impl KafkaVersion {
     pub fn waits_for_all_targets(self) -> bool {
         self < Self::new(4, 3)
     }
+
+    /// Returns whether the controller accepts an assignment that names a cordoned broker.
+    ///
+    /// In 4.3, a cordon affects only Kafka's own placer. Earlier releases have no cordons, so an input that declares one is
+    /// read as in 4.4. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
+    pub(crate) fn accepts_cordoned(self) -> bool {
+        self == Self::new(4, 3)
+    }
 }
 
 impl Default for KafkaVersion {

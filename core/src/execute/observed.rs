@@ -135,7 +135,7 @@ impl<'a> Observed<'a> {
             }
         }
         let mut ruled = RuledCluster::new(Cluster::new(brokers)?);
-        ruled.marks = self.marks(labels);
+        (ruled.marks, ruled.version) = (self.marks(labels), self.version);
         if let Some(labels) = labels {
             (ruled.rules, ruled.rack_aware) = (labels.rules.clone(), labels.rack_aware);
         } else if let Some(published) = &self.snapshot.settings.published {

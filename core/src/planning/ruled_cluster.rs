@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{Judge, ignored_rules},
+    analysis::{Judge, KafkaVersion, ignored_rules},
     cluster::{BrokerOrder, Cluster, ClusterView},
     error::Error,
     formats::{Note, NoteCode},
@@ -25,13 +25,20 @@ pub struct RuledCluster {
     /// Whether rack awareness is enabled.
     pub rack_aware: bool,
     pub(crate) marks: Marks,
+    pub(crate) version: KafkaVersion,
 }
 
 impl RuledCluster {
     /// Creates a rack-aware cluster without rules.
     #[must_use]
     pub fn new(cluster: Cluster) -> Self {
-        Self { cluster, rules: IsolationRules::default(), rack_aware: true, marks: Marks::default() }
+        Self {
+            cluster,
+            rules: IsolationRules::default(),
+            rack_aware: true,
+            marks: Marks::default(),
+            version: KafkaVersion::NEWEST,
+        }
     }
 
     setter!(fn with_rules, rules: IsolationRules);
@@ -44,7 +51,8 @@ impl RuledCluster {
     pub(crate) fn judged<T>(&self, act: impl FnOnce(&Judge<'_>) -> Result<T, Error>) -> Result<T, Error> {
         let view = self.view();
         let (eligibility, _) = Eligibility::new(&view, &self.rules);
-        let judge = Judge::with_marks(&self.cluster, &eligibility, self.rack_aware, self.marks.clone());
+        let judge = Judge::with_marks(&self.cluster, &eligibility, self.rack_aware, self.marks.clone())
+            .on_release(self.version);
         act(&judge).map_err(|error| if error.field().is_none() { error.with_field("rules") } else { error })
     }
 

@@ -43,7 +43,12 @@ pub(super) fn left_empty(judge: &Judge<'_>, input: &PlanInput<'_>, planned: &Rea
 
 fn unfillable(judge: &Judge<'_>, brokers: &[BrokerId]) -> Option<Finding> {
     let ids: Vec<BrokerId> = brokers.iter().copied().filter(|id| !judge.takes_replicas(*id)).collect();
-    let message = format!("{} cannot be filled while down, shutting down or cordoned", named(&ids));
+    let why = if ids.iter().all(|id| judge.is_cordoned(*id)) {
+        "cordoned; delete the config cordoned.log.dirs with kafka-configs"
+    } else {
+        "down, shutting down or cordoned"
+    };
+    let message = format!("{} cannot be filled while {why}", named(&ids));
     (!ids.is_empty())
         .then(|| Finding::new(FindingCode::UnavailableBroker, Severity::Warning, message).with_brokers(ids))
 }
@@ -83,7 +88,7 @@ pub(super) fn filled_unnamed(
 pub(super) fn moved_by_cordon(judge: &Judge<'_>, planned: &Reassigned) -> Option<Finding> {
     let drained = planned.goal.as_ref().map_or(&[][..], |goal| &goal.empties);
     let is_cordoned =
-        |id: &BrokerId| judge.broker(*id).is_some_and(|it| it.cordoned) && !drained.contains(id);
+        |id: &BrokerId| judge.is_cordoned(*id) && judge.is_refused(*id) && !drained.contains(id);
     let copying = planned.moves.iter().filter(|it| !it.added.is_empty());
     let mut ids: Vec<BrokerId> = copying.flat_map(|it| &it.removed).copied().filter(is_cordoned).collect();
     let replicas = count_of("replica", ids.len());

@@ -27,9 +27,12 @@ fn fenced(ids: &[i32]) -> impl Fn(i32) -> BrokerStatus {
 fn kafka_refuses_a_plan_that_names_a_cordoned_broker() {
     let status = |id| BrokerStatus::Registered { live: true, cordoned: id == 1 };
     for target in [&[1, 3], &[3, 1], &[1, 2]] {
-        let found = Feasibility::new(&partition(&[1, 2], &[1, 2]), target, NEW, status);
+        let found = Feasibility::new(&partition(&[1, 2], &[1, 2]), target, KafkaVersion::new(4, 4), status);
         let kinds: Vec<BlockKind> = found.blocks.iter().map(|block| block.kind).collect();
         assert_eq!((found.finishes(), found.changes, kinds), (false, false, vec![BlockKind::Cordoned]));
+        // In 4.3, the broker may keep a replica.
+        assert!(Feasibility::new(&partition(&[1, 2], &[1, 2]), target, NEW, status).finishes());
+        assert!(!Feasibility::new(&partition(&[2, 3], &[2, 3]), target, NEW, status).finishes());
     }
     // What is in flight goes on.
     let mut moving = partition(&[1, 2, 3], &[1, 2]);

@@ -77,8 +77,8 @@ impl BrokerStatus {
 pub enum BlockKind {
     /// Kafka rejects the plan because it adds a replica to an unregistered broker.
     NotRegistered,
-    /// Kafka rejects the plan because all log directories of a broker are cordoned, even if that broker only keeps a
-    /// replica. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
+    /// The plan adds a replica to a broker whose log directories are all cordoned. From 4.4, Kafka also rejects a plan that
+    /// only keeps a replica there. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
     Cordoned,
     /// No in-sync replica is on a live broker.
     NothingToCopyFrom,
@@ -137,7 +137,9 @@ impl Feasibility {
         unregistered.retain(|id| status(*id) == BrokerStatus::NotRegistered);
         let is_cordoned =
             |id: &BrokerId| matches!(status(*id), BrokerStatus::Registered { cordoned: true, .. });
-        let cordoned = target.iter().filter(|id| is_cordoned(id)).copied().collect();
+        // Even where Kafka would accept it, a cordoned broker gets no new replica.
+        let may_stay = |id: &BrokerId| version.accepts_cordoned() && now.replicas.contains(id);
+        let cordoned = target.iter().filter(|id| is_cordoned(id) && !may_stay(id)).copied().collect();
         let refusals = [(BlockKind::NotRegistered, unregistered), (BlockKind::Cordoned, cordoned)];
         let blocks: Vec<Block> = refusals
             .into_iter()
@@ -253,6 +255,9 @@ impl Block {
         let are = are(self.brokers.len());
         match self.kind {
             BlockKind::NotRegistered => format!("{brokers} {are} not registered, so Kafka rejects the plan"),
+            BlockKind::Cordoned if version.accepts_cordoned() => {
+                format!("{brokers} {are} cordoned, and must get no new replica")
+            }
             BlockKind::Cordoned => format!("{brokers} {are} cordoned, so Kafka rejects the plan"),
             BlockKind::NothingToCopyFrom if self.brokers.is_empty() => {
                 "no replica is in sync, so there is nothing to copy from and the reassignment cannot finish"

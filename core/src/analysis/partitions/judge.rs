@@ -9,7 +9,7 @@ use alloc::{
 };
 
 use crate::{
-    analysis::{BrokerIndex, BrokerStatus, NotChecked},
+    analysis::{BrokerIndex, BrokerStatus, KafkaVersion, NotChecked},
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
     placement::{Eligibility, EligibleSet},
@@ -31,6 +31,7 @@ pub struct Judge<'a> {
     /// How many racks the cluster has.
     racks: usize,
     marks: Marks,
+    version: KafkaVersion,
 }
 
 /// What is asked of a broker for each of its replicas.
@@ -89,6 +90,7 @@ impl<'a> Judge<'a> {
             members,
             sets: Vec::new(),
             marks,
+            version: KafkaVersion::NEWEST,
         };
         judge.racks = judge.racks_of(&judge.lasting(judge.index.ids()));
         for set in eligibility.sets() {
@@ -97,6 +99,11 @@ impl<'a> Judge<'a> {
             judge.sets.push(Set { brokers: BrokerIndex::of(set.brokers.clone()), racks, rack_sizes });
         }
         judge
+    }
+
+    /// Sets the controller's release.
+    pub(crate) fn on_release(self, version: KafkaVersion) -> Self {
+        Self { version, ..self }
     }
 
     /// Like `pursuing`, but the racks of the brokers that the goal empties still count, so that their loss is reported.
@@ -108,6 +115,7 @@ impl<'a> Judge<'a> {
     /// Returns the judge under which a plan with this goal is made.
     pub(crate) fn pursuing(&self, goal: &PlanGoal) -> Self {
         Self::with_marks(self.cluster, self.eligibility, self.rack_aware, self.marks.during(goal))
+            .on_release(self.version)
     }
 
     pub(crate) const fn marks(&self) -> &Marks {
@@ -222,10 +230,15 @@ impl<'a> Judge<'a> {
         (racks < replicas.min(self.racks)).then_some((racks, self.racks))
     }
 
-    /// Whether Kafka refuses a plan that names this broker, even for a replica that stays: if it is not registered, or all
-    /// its log directories are cordoned. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
+    /// Whether Kafka refuses a plan that names this broker, even for a replica that stays: if it is not registered, or,
+    /// except in 4.3, cordoned. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
     pub(crate) fn is_refused(&self, id: BrokerId) -> bool {
-        self.broker(id).is_none_or(|broker| broker.cordoned)
+        self.broker(id).is_none_or(|broker| broker.cordoned && !self.version.accepts_cordoned())
+    }
+
+    /// Returns whether all of a broker's log directories are cordoned.
+    pub(crate) fn is_cordoned(&self, id: BrokerId) -> bool {
+        self.broker(id).is_some_and(|broker| broker.cordoned)
     }
 
     /// The rack of a registered broker as a number; the same for all where racks do not count.

@@ -31,11 +31,7 @@ pub(super) fn check_new_replicas(
         let (mut about, set) = (About { row, findings }, judge.set_for(row.topic, row.partition)?);
         about.misplaced(judge, set, [FindingCode::IsolationBroken; 2]);
         about.narrow(judge, set);
-        troubled.extend(
-            row.replicas
-                .iter()
-                .filter(|id| !judge.is_active(**id) || retiring.contains(id) || is_podless(**id)),
-        );
+        troubled.extend(row.replicas.iter().filter(|id| !judge.takes_replicas(**id) || is_podless(**id)));
     }
     let mut warn = |code, applies: &dyn Fn(BrokerId) -> bool, what: &str| {
         let ids: Vec<BrokerId> = troubled.iter().copied().filter(|id| applies(*id)).collect();
@@ -56,6 +52,7 @@ pub(super) fn check_new_replicas(
         &|id| retiring.contains(&id),
         "use a broker that is retiring, which balance avoids if the other brokers are enough",
     );
+    warn(FindingCode::UnavailableBroker, &|id| judge.is_cordoned(id), "use a broker that is cordoned");
     warn(FindingCode::PodlessBroker, &is_podless, &format!("use a broker that {PODLESS}"));
     Ok(())
 }

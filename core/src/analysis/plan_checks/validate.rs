@@ -172,8 +172,11 @@ fn brokers(
                 Severity::Error,
                 "Kafka rejects a plan that puts a new replica there",
             ),
-            (Some(Broker { cordoned: true, .. }), _) => {
+            _ if judge.is_refused(*id) => {
                 (FindingCode::UnavailableBroker, Severity::Error, "Kafka rejects a plan with a replica there")
+            }
+            (Some(Broker { cordoned: true, .. }), false) => {
+                (FindingCode::UnavailableBroker, Severity::Error, "it must get no new replica")
             }
             (_, true) => {
                 (FindingCode::UnavailableBrokerKept, Severity::Info, "it keeps its existing replica")

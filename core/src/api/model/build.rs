@@ -69,13 +69,14 @@ impl<'a> ClusterModel<'a> {
         let (brokers, settings) = (snapshot.brokers.take(), core::mem::take(&mut snapshot.settings));
         let has_brokers = brokers.is_some();
         let mut cluster = RuledCluster::new(brokers.map(Cluster::new).transpose()?.unwrap_or_default());
-        cluster.marks = settings.marks();
+        let kafka_version = snapshot.kafka_version.take().as_deref().and_then(KafkaVersion::parse);
+        (cluster.marks, cluster.version) = (settings.marks(), kafka_version.unwrap_or_default());
         let mut model = Self {
             cluster: cluster.with_rules(settings.rules).with_rack_aware(settings.rack_aware.unwrap_or(true)),
             has_brokers,
             published: settings.published,
             min_isr: settings.min_insync_replicas,
-            kafka_version: snapshot.kafka_version.take().as_deref().and_then(KafkaVersion::parse),
+            kafka_version,
             details: Arc::new(snapshot),
             topics,
             sizes,

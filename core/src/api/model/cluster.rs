@@ -145,6 +145,7 @@ impl<'a> ClusterModel<'a> {
     #[must_use]
     pub const fn with_kafka_version(mut self, kafka_version: KafkaVersion) -> Self {
         self.kafka_version = Some(kafka_version);
+        self.cluster.version = kafka_version;
         self
     }
 
@@ -188,7 +189,7 @@ impl<'a> ClusterModel<'a> {
     /// Returns the rules, and the settings that differ from the defaults.
     pub(crate) fn settings(&self) -> Settings {
         let published = self.published.as_ref().map(Published::marks).unwrap_or_default();
-        let Marks { retiring, demoted } = self.cluster.marks.without(&published);
+        let Marks { retiring, demoted, .. } = self.cluster.marks.without(&published);
         Settings {
             retiring,
             demoted,

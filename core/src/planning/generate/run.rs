@@ -103,9 +103,10 @@ pub(crate) fn generate_on(
     let (brokers, whole) =
         (request.place.brokers.clone(), request.topics.as_ref().map(|_| request.current.clone()));
     let mut generated = propose(&mut request)?;
-    let cluster = RuledCluster { marks, ..RuledCluster::new(Cluster::new(brokers)?) }
-        .with_rules(checked_rules(request.place.canary.as_ref(), &request.place.rules)?)
-        .with_rack_aware(request.place.rack_aware);
+    let cluster =
+        RuledCluster { marks, version: request.kafka_version, ..RuledCluster::new(Cluster::new(brokers)?) }
+            .with_rules(checked_rules(request.place.canary.as_ref(), &request.place.rules)?)
+            .with_rack_aware(request.place.rack_aware);
     (generated.causes, generated.findings, generated.not_checked) = cluster.judged(|judge| {
         let (rows, current) = (generated.planned(), whole.as_ref().unwrap_or(&generated.current));
         let version = Some(request.kafka_version);
