@@ -63,10 +63,11 @@ def with_moves(*partitions):
 
 
 @pytest.mark.parametrize("partitions", [[0], [0, 1]])
-def test_growth_waits_for_a_move_of_the_first_partition(partitions):
+def test_growth_during_a_move_of_the_first_partition_is_a_warning_and_kafka_decides(partitions):
     placed = load(with_moves(*partitions)).add_partitions("a.b", 1)
     assert "being reassigned; wait" in warned(placed)["CREATION_REJECTED"].message
-    assert serious(placed) == [("CREATION_REJECTED", "error")]
+    assert serious(placed) == [("CREATION_REJECTED", "warning")]
+    assert stepped(placed, with_moves(*partitions)).status == "confirm"
 
 
 def test_kafka_decides_about_growth_while_another_partition_has_more_replicas():

@@ -68,7 +68,9 @@ def validate_rejects(cluster, name, start, rows, configs):
     except ValueError as error:
         return [error.code]
     # `apply` splits a request that is too large, and skips partitions that already have their replicas.
-    return [it.code for it in findings if it.severity == "error" or it.code in ("REQUEST_TOO_LARGE", "NO_OP")]
+    codes = [it.code for it in findings if it.severity == "error" or it.code in ("REQUEST_TOO_LARGE", "NO_OP")]
+    # Growth while partition 0 moves is a warning. For a topic of two partitions, the controller compares with that one.
+    return codes + [it.code for it in findings if it.severity == "warning" and "being reassigned" in it.message]
 
 
 def test_validate_agrees_with_the_controller(shell):

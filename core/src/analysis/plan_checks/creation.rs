@@ -280,14 +280,15 @@ fn rejection(
 /// Reports a reassignment that can keep a topic from growing by partitions with `factor` replicas.
 ///
 /// A `KRaft` controller requires as many replicas as one existing partition has at the moment. It takes the first in a hash
-/// table, which is partition 0 for many partition counts. Any other partition gives only an info, and `apply` asks Kafka.
+/// table, which is partition 0 for many partition counts. So partition 0 gives a warning and any other an info. In both
+/// cases, `apply` asks Kafka.
 fn growth_while_moving(topic: &TopicState, factor: usize) -> Option<Finding> {
     let other = topic.partitions.iter().find(|it| it.replicas.len() != factor)?;
     if !topic.partitions.iter().any(PartitionState::is_moving) {
         return None;
     }
     let (code, severity) = if other.partition == 0 {
-        (FindingCode::CreationRejected, Severity::Error)
+        (FindingCode::CreationRejected, Severity::Warning)
     } else {
         (FindingCode::ReassignmentInFlight, Severity::Info)
     };
