@@ -58,6 +58,14 @@ def test_audit_says_if_it_cannot_check_the_quorum(facts, is_checked):
     assert any("controller" in it.what for it in audit.overview.not_checked) != is_checked
 
 
+@pytest.mark.parametrize(
+    ("voters", "is_checked"), [([101, 102, 103], False), ([1, 101, 102], False), ([1, 2, 3], True), ([101], True)]
+)
+def test_audit_says_that_the_racks_of_dedicated_controllers_are_unknown(voters, is_checked):
+    text = str(cluster(voters).audit())
+    assert ("not checked: whether the controller quorum survives a rack failure" in text) != is_checked
+
+
 @pytest.mark.parametrize(("broker", "topics", "expected"), [(3, None, ["info"]), (4, None, []), (3, ["t"], [])])
 def test_retiring_a_voter_says_to_keep_it_running(broker, topics, expected):
     before = cluster([1, 2, 3])

@@ -1,6 +1,6 @@
 //! Checks the controller quorum, without which no partition can get a new leader.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{format, string::String, vec, vec::Vec};
 
 use crate::{
     analysis::{Finding, FindingCode, Judge, NotChecked, QuorumReach, Severity},
@@ -43,9 +43,17 @@ fn vital_part(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum) -> Opt
     Some(format!("rack {}", brief(rack)))
 }
 
-/// Returns the check that is skipped if the input does not show whether the voters are running.
-pub(super) fn unchecked_quorum(judge: &Judge<'_>, quorum: Option<&Quorum>) -> Option<NotChecked> {
-    let Some(quorum) = quorum else { return Some(NotChecked::QUORUM_HEALTH) };
+/// Returns the checks that are skipped because the input does not show the voters' state or racks.
+pub(super) fn unchecked_quorum(judge: &Judge<'_>, quorum: Option<&Quorum>) -> Vec<NotChecked> {
+    let Some(quorum) = quorum else { return vec![NotChecked::QUORUM_HEALTH] };
     let has_dedicated = quorum.voters.iter().any(|id| judge.broker(*id).is_none());
-    (quorum.lagging.is_none() && has_dedicated).then_some(NotChecked::VOTERS)
+    let mut skipped = Vec::new();
+    if has_dedicated && quorum.lagging.is_none() {
+        skipped.push(NotChecked::VOTERS);
+    }
+    // A smaller quorum needs all its voters, so their racks do not matter.
+    if has_dedicated && judge.knows_racks() && quorum.voters.len() >= 3 {
+        skipped.push(NotChecked::VOTER_RACKS);
+    }
+    skipped
 }

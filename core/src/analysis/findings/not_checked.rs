@@ -54,6 +54,11 @@ impl NotChecked {
     /// Whether the voters that are not brokers are running.
     pub(crate) const VOTERS: Self =
         Self { what: "whether dedicated controllers are running", needs: "a new snapshot of the cluster" };
+    /// Whether the quorum survives the failure of a rack, if some voters are not brokers.
+    pub(crate) const VOTER_RACKS: Self = Self {
+        what: "whether the controller quorum survives a rack failure",
+        needs: "a check of your own, as Kafka reports no racks of dedicated controllers",
+    };
     /// Whether isolation holds.
     pub(crate) const ISOLATION: Self =
         Self { what: "isolation", needs: "a canary pod and interval, or other rules" };
