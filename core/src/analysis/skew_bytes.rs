@@ -2,6 +2,8 @@
 
 use alloc::collections::BTreeSet;
 
+use alloc::collections::BTreeMap;
+
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, Severity, Sizes,
@@ -99,10 +101,11 @@ impl SetBytes<'_> {
     fn possible_leaders(&self, skew: &Skew) -> i128 {
         let total: u64 = skew.portions.iter().map(|it| it.count).sum();
         let even = i128::from(total / skew.portions.len().max(1) as u64).max(1);
+        let replicas: BTreeMap<_, _> =
+            self.loads.iter().map(|load| (load.broker, load.holding.replicas)).collect_by_insertion();
         let mut possible = 0;
         for portion in &skew.portions {
-            let load = self.loads.iter().find(|load| load.broker == portion.broker);
-            possible += load.map_or(even, |load| load.holding.replicas.min(even));
+            possible += replicas.get(&portion.broker).map_or(even, |count| even.min(*count));
         }
         possible * FAIR / even
     }
