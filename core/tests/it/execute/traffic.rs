@@ -165,6 +165,7 @@ fn the_verdict_names_the_broker_topic_and_group_with_the_figures() {
     let expected =
         "broker 4 has had no progress of group billing on orders-9 for 66 s with 345 records waiting";
     assert!(verdict.message.starts_with(expected), "{}", verdict.message);
+    assert!(verdict.message.contains("a consumer that hangs looks the same"), "{}", verdict.message);
 }
 
 #[test]

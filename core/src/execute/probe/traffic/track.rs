@@ -17,7 +17,7 @@ use super::{
 use crate::{
     error::count_of,
     execute::{
-        ProbeReason,
+        ProbeReason, ProbeStatus,
         probe::{latency::count, trial::Trial},
     },
     value::brief,
@@ -210,9 +210,15 @@ fn stuck(topic: &str, group: Option<&str>, reader: &Reader, trial: Trial<'_>) ->
     let problems = reader.suspects(patience, trial).map(|(partition, track, status)| {
         let (seconds, usual) = (count(track.waited / 1000), reader.usual_millis(trial).unwrap_or(0).div_ceil(1000));
         let what = group.map_or("an open transaction".into(), |group| format!("no progress of group {}", brief(group)));
+        // Offsets cannot tell a bad build from a client that hangs, so the failure names both.
+        let other_cause = match (status, group) {
+            (ProbeStatus::Bad, Some(_)) => " (a consumer that hangs looks the same, so check its log too)",
+            (ProbeStatus::Bad, None) => " (a producer that hangs looks the same, so check its log too)",
+            _ => "",
+        };
         let message = format!(
             "has had {what} on {}-{partition} for {seconds} s with {} waiting, compared with at most {usual} s on \
-             the old build",
+             the old build{other_cause}",
             brief(topic),
             count_of("record", track.lag),
         );
