@@ -121,9 +121,8 @@ fn new_deployment(
         soaked: false,
         calm_since: None,
         evidence: None,
-        traffic: failed
-            .filter(|earlier| earlier.is_begun())
-            .and_then(|it| Some(it.traffic.clone()?.reused())),
+        // Applications may have started or ended since the earlier deployment measured them.
+        traffic: None,
         history: earlier.and_then(|it| Some(it.history.clone()?.inherited(&touched))),
         latest: Vec::new(),
         upcoming: Vec::new(),

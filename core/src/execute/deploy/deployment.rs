@@ -100,7 +100,12 @@ pub(super) enum MemberState {
 }
 
 impl Deployment {
-    /// Returns whether a broker may have the new build.
+    /// Returns whether this deployment has started a restart itself.
+    pub(super) fn has_restarted(&self) -> bool {
+        !self.latest.is_empty() || self.brokers.iter().any(|it| it.is_restarting() || it.has_new_build())
+    }
+
+    /// Returns whether a broker may have the new build, or that of an earlier deployment that did not finish.
     pub(super) fn is_begun(&self) -> bool {
         self.brokers.iter().any(|member| member.touched)
     }

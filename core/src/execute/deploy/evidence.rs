@@ -133,7 +133,8 @@ pub(super) fn assess(
         }
     };
     if is_watching(request, deployment) {
-        let is_late = deployment.is_begun();
+        // The failed build of an earlier deployment may have stopped some traffic too.
+        let is_late = deployment.has_restarted() || deployment.brokers.iter().any(|member| member.is_doubted);
         memory.traffic.take(&request.offsets, &mut deployment.traffic, trial, is_late);
         verdict.add_traffic(trial.traffic(memory, deployment.traffic.as_ref()));
     }
@@ -218,11 +219,13 @@ fn traffic_hold(turn: &Turn<'_, '_>) -> Option<String> {
 
 /// Before the first restart, explains what is not yet known about the old build.
 pub(super) fn missing_baseline(turn: &Turn<'_, '_>) -> Option<String> {
-    if turn.deployment.is_begun() {
+    if turn.deployment.has_restarted() {
         return None;
     }
+    // The probe may fail on the build of an earlier deployment, which this one is meant to replace.
+    let failure = if turn.deployment.is_begun() { None } else { failing_probe(turn) };
     let is_measuring = is_watching(turn.request, turn.deployment) && turn.deployment.traffic.is_none();
-    failing_probe(turn).or_else(|| is_measuring.then(|| "measuring the applications' traffic".into()))
+    failure.or_else(|| is_measuring.then(|| "measuring the applications' traffic".into()))
 }
 
 /// Explains which broker the probe does not work on. That would be blamed on the build.

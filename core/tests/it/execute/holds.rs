@@ -84,6 +84,38 @@ fn a_stop_that_no_driver_saw_holds_unless_the_application_had_passed() {
     );
 }
 
+/// Returns a deployer that has deployed to the canary pod with these writes, and has cancelled without an undo.
+fn cancelled(writes: fn(i32, bool) -> u64) -> Deployer {
+    let mut deployer = Deployer { writes, ..watching() };
+    (deployer.request.canary_only, deployer.request.has_undo) = (true, false);
+    deployer.until(|step| step.awaits_promotion);
+    deployer.crash();
+    deployer.request.cancel = true;
+    assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+    (deployer.request.cancel, deployer.request.build) = (false, "v3".into());
+    deployer.request.memory = None;
+    deployer
+}
+
+#[test]
+fn after_a_cancellation_the_next_deployment_watches_an_application_that_has_started_since() {
+    let mut deployer = cancelled(|_, _| 0);
+    deployer.writes = |_, _| 5;
+    deployer.until(|step| step.message.starts_with("electing"));
+    deployer.writes = |_, _| 0;
+    let step = deployer.until(|step| is_held(step) || step.awaits_promotion);
+    assert!(step.message.starts_with("held: broker 4 first served t-3"), "{step:?}");
+}
+
+#[test]
+fn after_a_cancellation_the_next_deployment_ignores_an_application_that_has_ended_since() {
+    let mut deployer = cancelled(|_, _| 5);
+    deployer.writes = |_, _| 0;
+    let step = deployer.until(|step| is_held(step) || step.awaits_promotion);
+    assert!(step.awaits_promotion, "{step:?}");
+    assert!(step.evidence.unwrap().warnings.iter().all(|it| !it.contains("baseline")));
+}
+
 #[test]
 fn a_check_that_fails_during_a_hold_starts_the_undo() {
     let mut deployer = stopping_at(6);

@@ -112,14 +112,6 @@ impl Measured {
         Self { podstripe_baseline: VERSION, ..self }
     }
 
-    /// Prepares the baseline of a failed deployment for another build, which no application has met.
-    pub(in crate::execute) fn reused(mut self) -> Self {
-        for flow in self.flows() {
-            flow.passed.clear();
-        }
-        self.upgraded()
-    }
-
     /// Returns a topic's writes, or a group's reads of it, if they were steady.
     pub(in crate::execute) fn flow(&self, topic: &str, group: Option<&str>) -> Option<&Flow> {
         let topic = self.topics.get(topic)?;
