@@ -164,7 +164,8 @@ def deploy(
         say("nothing was changed")
         return FOUND if step.status == "rejected" else 0
     if step.status == "confirm":
-        say(f"{_state(step)}; run deploy again to go on" if step.awaits_promotion else "nothing was changed")
+        again = "run deploy again without --canary-only" if canary_only else "run deploy again"
+        say(f"{_state(step)}; {again} to go on" if step.awaits_promotion else "nothing was changed")
         return 0 if step.awaits_promotion and canary_only and not step.counts["error"] else FOUND
     return 0 if step.status == ("cancelled" if cancel else "done") else FOUND
 

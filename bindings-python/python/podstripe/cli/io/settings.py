@@ -110,7 +110,7 @@ def extended_file(lines: str) -> str | None:
         elif own[name] != value:
             raise CommandError(
                 f"--write: {DEFAULT} already exists, and has another value for {name}; the choice needs {line}. "
-                "Change or remove that line. No file was changed"
+                "Remove that line, and look at the choices again, because their numbers may change. No file was changed"
             )
     return text
 
