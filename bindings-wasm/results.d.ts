@@ -265,6 +265,7 @@ export type FindingCode =
   | "SIMILAR_LABELS"
   | "SINGLE_REPLICA"
   | "SIZES_UNKNOWN"
+  | "SUSPECT_BROKER"
   | "THROTTLE_LEFT_BEHIND"
   | "THROTTLE_TOO_LOW"
   | "TIERED_FOLLOWERS"
@@ -553,6 +554,8 @@ export interface Published {
   problem?: string;
   /** The brokers that the rule topic records as demoted. */
   demoted?: number[];
+  /** Those of `demoted` that a held or failed deployment keeps from leading. */
+  suspects?: number[];
 }
 /** A broker. */
 export interface Broker {
@@ -3077,6 +3080,10 @@ export interface DeployStep {
   comparison?: BrokerComparison;
   /** The brokers that are kept from leading, or `null` if there are none or that is still in progress. */
   handBack?: HandBack;
+  /** The brokers that other plans must not make leaders, because their build or data is in doubt. Pass them to the lease. */
+  suspects?: number[];
+  /** The brokers that may lead again, even if they were suspects before. Pass them to the lease. */
+  cleared?: number[];
 }
 /** What a driver must do to collect samples. */
 export interface ProbeWork {

@@ -1,11 +1,11 @@
-"""Builds that stop an application altogether."""
+"""Builds that stop an application altogether, and what other operators see of a hand-back."""
 
 from contextlib import ExitStack
 from itertools import pairwise
 
 import pytest
 from application import plain_writer, running, strict_reader
-from builds import RULE, STOPPING, deploy, held_by
+from builds import QUICK, RULE, STOPPING, Build, deploy, held_by
 
 
 def is_handed_back(steps):
@@ -27,6 +27,31 @@ def test_a_blocked_application_returns_and_the_build_is_undone(shell):
     assert len(outages) == 2 and outages[0][1] < outages[1][0] < failed < undoing < written[-1]
     for (start, end), decided in zip(outages, (held, failed), strict=True):
         print(f"down for {end - start:.0f} s, and back {end - decided:.1f} s after the decision")
+
+
+def test_another_operator_does_not_let_a_suspect_lead(shell):
+    shell.create_striped("orders", 20)
+    at, build = "--bootstrap-server $KAFKA", Build("", "", {"log.retention.hours": "24"})
+    shell(f"podstripe publish {at} {RULE} --yes")
+
+    def suspects():
+        findings = shell.json(f"podstripe audit {at} --max-disk-percent 100 --fail-on never")["findings"]
+        return [id for it in findings if it["code"] == "SUSPECT_BROKER" for id in it["brokers"]]
+
+    def gets_leaders():
+        plan = shell.json(f"podstripe balance-leaders {at} --fail-on never")["plan"]
+        return any(row["replicas"][0] == 4 for row in plan["partitions"])
+
+    deploy(shell, build, QUICK, 130, interrupts=is_handed_back)
+    assert (suspects(), gets_leaders()) == ([4], False)
+    deploy(shell, build, "--cancel", 0)
+    assert suspects() == []
+
+    failing = f"podstripe deploy {at} {QUICK} --exec 'deploy-broker {{broker}}' --verify false --deadline 20s --yes"
+    shell(failing, status=1, meanwhile=shell.serve_restarts)
+    assert (suspects(), gets_leaders()) == ([4], False)
+    shell(f"podstripe deploy {at} --cancel")
+    assert suspects() == []
 
 
 @pytest.mark.slow

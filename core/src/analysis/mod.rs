@@ -116,7 +116,7 @@ pub(crate) use plan_checks::{
 };
 pub(crate) use plan_checks::{
     in_sync::shortfall,
-    marked_brokers::{incomplete_demotion, incomplete_drain},
+    marked_brokers::{incomplete_demotion, incomplete_drain, suspect_brokers},
     receivers::without_directory,
 };
 pub use preflight::{

@@ -5,22 +5,36 @@ use alloc::vec::Vec;
 use super::{PlanGoal, missing};
 use crate::cluster::BrokerId;
 
-/// The brokers that are out of full service. Both lists are sorted, and no broker is in both.
+/// The brokers that are out of full service. All lists are sorted, and no broker is both retiring and demoted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Marks {
     /// The brokers that get neither replicas nor leaders.
     pub(crate) retiring: Vec<BrokerId>,
     /// The brokers that lead only if no other replica can.
     pub(crate) demoted: Vec<BrokerId>,
+    /// The brokers that a deployment has demoted. A plan that returns one to service does not make it any safer, so only
+    /// `after` removes a broker from this list.
+    pub(crate) suspects: Vec<BrokerId>,
 }
 
 impl Marks {
     /// Creates the marks. A broker that is in both lists is retiring.
     pub(crate) fn new(retiring: &[BrokerId], demoted: &[BrokerId]) -> Self {
-        let mut marks = Self { retiring: missing(retiring, &[]), demoted: missing(demoted, retiring) };
+        let mut marks = Self {
+            retiring: missing(retiring, &[]),
+            demoted: missing(demoted, retiring),
+            suspects: Vec::new(),
+        };
         marks.retiring.sort_unstable();
         marks.demoted.sort_unstable();
         marks
+    }
+
+    /// Sets the brokers that a deployment has demoted.
+    pub(crate) fn suspecting(self, suspects: &[BrokerId]) -> Self {
+        let mut suspects = missing(suspects, &[]);
+        suspects.sort_unstable();
+        Self { suspects, ..self }
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
@@ -43,11 +57,13 @@ impl Marks {
     /// Returns these marks together with others.
     pub(crate) fn with(&self, other: &Self) -> Self {
         Self::new(&[&*self.retiring, &other.retiring].concat(), &[&*self.demoted, &other.demoted].concat())
+            .suspecting(&[&*self.suspects, &other.suspects].concat())
     }
 
     /// Returns the marks that the others lack.
     pub(crate) fn without(&self, other: &Self) -> Self {
         Self::new(&missing(&self.retiring, &other.retiring), &missing(&self.demoted, &other.demoted))
+            .suspecting(&self.suspects)
     }
 
     /// Returns the marks under which a plan is made and checked.
@@ -57,11 +73,14 @@ impl Marks {
 
     /// Returns the marks once a plan has run. A goal for only some topics marks no broker.
     pub(crate) fn after(&self, goal: &PlanGoal) -> Self {
-        if goal.some_topics { self.without(&Self::restored_by(goal)) } else { self.during(goal) }
+        let mut marks =
+            if goal.some_topics { self.without(&Self::restored_by(goal)) } else { self.during(goal) };
+        marks.suspects.retain(|id| marks.demoted.contains(id));
+        marks
     }
 
     /// Returns both marks for each broker that a plan returns to service.
     fn restored_by(goal: &PlanGoal) -> Self {
-        Self { retiring: goal.restores.clone(), demoted: goal.restores.clone() }
+        Self { retiring: goal.restores.clone(), demoted: goal.restores.clone(), suspects: Vec::new() }
     }
 }

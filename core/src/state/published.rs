@@ -70,6 +70,9 @@ pub struct Published {
     /// The brokers that the rule topic records as demoted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub demoted: Vec<BrokerId>,
+    /// Those of `demoted` that a held or failed deployment keeps from leading.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub suspects: Vec<BrokerId>,
 }
 
 impl Published {
@@ -82,11 +85,11 @@ impl Published {
     }
 
     pub(crate) fn marks(&self) -> Marks {
-        Marks::new(&self.drained, &self.demoted)
+        Marks::new(&self.drained, &self.demoted).suspecting(&self.suspects)
     }
 
     pub(crate) fn set_marks(&mut self, marks: Marks) {
-        (self.drained, self.demoted) = (marks.retiring, marks.demoted);
+        Marks { retiring: self.drained, demoted: self.demoted, suspects: self.suspects } = marks;
     }
 
     pub(crate) fn pod_of(&self, broker: BrokerId) -> Option<&str> {

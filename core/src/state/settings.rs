@@ -52,7 +52,7 @@ impl Settings {
 
     /// Adds retiring and demoted brokers. No input takes a mark away, because it may only be unaware of it.
     pub(crate) fn add_marks(&mut self, marks: &Marks) {
-        Marks { retiring: self.retiring, demoted: self.demoted } = self.own_marks().with(marks);
+        Marks { retiring: self.retiring, demoted: self.demoted, .. } = self.own_marks().with(marks);
     }
 
     pub(crate) fn has_rules(&self) -> bool {

@@ -203,6 +203,8 @@ class Published:
     """Why the rules are unknown, or `None` if they are known."""
     demoted: tuple[int, ...] = ()
     """The brokers that the rule topic records as demoted."""
+    suspects: tuple[int, ...] = ()
+    """Those of `demoted` that a held or failed deployment keeps from leading."""
 
 
 @with_added_fields

@@ -245,6 +245,8 @@ codes! {
         SingleReplica = "SINGLE_REPLICA",
         /// The input has replica sizes or disk capacities for only part of the cluster.
         SizesUnknown = "SIZES_UNKNOWN",
+        /// A held or failed deployment keeps a broker from leading, or a plan would let such a broker lead.
+        SuspectBroker = "SUSPECT_BROKER",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
         /// A move would never finish, because replicating new writes uses the whole throttle.

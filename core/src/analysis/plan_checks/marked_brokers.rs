@@ -7,8 +7,10 @@ use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, Topics, located, topics_of},
     cluster::BrokerId,
     error::{are, count_of, named},
-    state::{ClusterState, Marks, PlanGoal, Row},
+    state::{ClusterState, Marks, PlanGoal, Row, missing},
 };
+
+const END_DEPLOYMENT: &str = "resume, undo or cancel the deployment with its journal";
 
 /// Reports the brokers that a plan returns to service, and the moves to those that stay retiring.
 pub(super) fn refilled(
@@ -48,18 +50,46 @@ pub(super) fn retired_voters(known: &Known<'_>, goal: &PlanGoal) -> Option<Findi
 }
 
 /// Reports the partitions that get a demoted broker as their preferred leader.
-pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, judge: &Judge<'_>) -> Option<Finding> {
+pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, marks: &Marks) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    let (ids, count) = new_leaders(&missing(&marks.demoted, &marks.suspects), rows, topics);
+    if count > 0 {
+        let message = format!("demoted {} would lead {} more", named(&ids), count_of("partition", count));
+        findings.push(Finding::new(FindingCode::DemotedBroker, Severity::Info, message).with_brokers(ids));
+    }
+    let (ids, count) = new_leaders(&marks.suspects, rows, topics);
+    if count > 0 {
+        let message = format!(
+            "{} would lead {} more, although a held or failed deployment forbids that; {END_DEPLOYMENT}",
+            named(&ids),
+            count_of("partition", count)
+        );
+        findings.push(Finding::new(FindingCode::SuspectBroker, Severity::Warning, message).with_brokers(ids));
+    }
+    findings
+}
+
+/// Reports the brokers that a deployment has demoted.
+pub(crate) fn suspect_brokers(judge: &Judge<'_>) -> Option<Finding> {
+    // A broker that has left the cluster can do no harm.
+    let ids: Vec<BrokerId> =
+        judge.marks().suspects.iter().copied().filter(|id| judge.broker(*id).is_some()).collect();
+    let message = format!("a held or failed deployment keeps {} from leading; {END_DEPLOYMENT}", named(&ids));
+    (!ids.is_empty())
+        .then(|| Finding::new(FindingCode::SuspectBroker, Severity::Warning, message).with_brokers(ids))
+}
+
+/// Returns those of the brokers that become preferred leaders, and the number of partitions that they gain.
+fn new_leaders(among: &[BrokerId], rows: &[Row<'_>], topics: &Topics<'_>) -> (Vec<BrokerId>, u64) {
     let (mut ids, mut count) = (BTreeSet::new(), 0_u64);
-    for row in rows {
-        let Some(leader) = row.replicas.first().filter(|id| judge.marks().is_demoted(**id)) else { continue };
+    for row in rows.iter().take_while(|_| !among.is_empty()) {
+        let Some(leader) = row.replicas.first().filter(|id| among.contains(id)) else { continue };
         if located(topics, row).is_none_or(|(_, now)| now.replicas.first() != Some(leader)) {
             ids.insert(*leader);
             count += 1;
         }
     }
-    let ids = Vec::from_iter(ids);
-    let message = format!("demoted {} would lead {} more", named(&ids), count_of("partition", count));
-    (count > 0).then(|| Finding::new(FindingCode::DemotedBroker, Severity::Info, message).with_brokers(ids))
+    (Vec::from_iter(ids), count)
 }
 
 /// Reports those of the brokers to empty that still have replicas after the moves.

@@ -67,7 +67,9 @@ impl Review {
         review.findings.extend(unfit_receivers(rows, &topics, known));
         review.findings.extend(refilled(&moves, &topics, known, &details.goal));
         review.findings.extend(retired_voters(known, &details.goal));
-        review.findings.extend(known.judge.and_then(|judge| promoted(rows, &topics, judge)));
+        if let Some(judge) = known.judge {
+            review.findings.extend(promoted(rows, &topics, judge.marks()));
+        }
         if let Some(current) = known.current {
             review.findings.extend(incomplete_drain(
                 details.goal.retires(),

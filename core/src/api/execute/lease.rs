@@ -9,6 +9,7 @@ use crate::{
     },
     error::Error,
     execute::LeaseRequest,
+    formats::ids_in,
     limits::MAX_NAME_BYTES,
     value::Value,
 };
@@ -36,6 +37,10 @@ const FIELDS: &[Declared] = fields! {
     take_over: "flag",
     /// Whether to give the lease up.
     release: "flag",
+    /// The `suspects` of a deployment's latest step, which the records demote.
+    suspects: "ids",
+    /// The `cleared` brokers of that step. The records end a deployment's demotion of them.
+    cleared: "ids",
 };
 
 pub(crate) const SIGNATURE: Signature =
@@ -65,6 +70,8 @@ impl LeaseRequest {
                 gives_way: object.flag_or("givesWay", false)?,
                 take_over: object.flag_or("takeOver", false)?,
                 release: object.flag_or("release", false)?,
+                suspects: ids_in(&object, "suspects")?,
+                cleared: ids_in(&object, "cleared")?,
             })
         })
     }

@@ -12,6 +12,7 @@
 
 mod begin;
 mod comparison;
+mod demotions;
 mod deployment;
 mod evidence;
 mod experiment;

@@ -148,6 +148,10 @@ impl State {
         if let Self::Deploying { experiment, .. } = self { core::mem::replace(experiment, new) } else { None }
     }
 
+    pub(super) const fn is_restoring(&self) -> bool {
+        matches!(self, Self::Restoring { .. })
+    }
+
     pub(super) const fn is_undoing(&self) -> bool {
         matches!(self, Self::Undoing { .. })
     }

@@ -4,6 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     begin::{begin, digest},
+    demotions::{add_demotions, is_settled},
     deployment::{Deployment, Member, MemberState},
     evidence::{assess, probing, watching},
     hand_back::{distrust_failed_build, hand_back, with_leadership},
@@ -82,6 +83,7 @@ fn proceed(
     if let Some(message) = missing_capability(&deployment, intent, request) {
         return Ok(with_summary(DeployStep::new(StepStatus::Stopped, message), deployment, observed));
     }
+    let was_settled = intent == Intent::Cancel && is_settled(&deployment);
     match intent {
         Intent::Resume => deployment.resume(request.now),
         Intent::Retry => deployment.retry(observed, request.now),
@@ -94,7 +96,12 @@ fn proceed(
         State::Ended(_) => DeployStep::new(StepStatus::Cancelled, "the deployment is cancelled"),
         _ => run_stages(&mut deployment, intent, request, view)?,
     };
-    Ok(with_summary(step, deployment, observed))
+    let mut step = with_summary(step, deployment, observed);
+    // An old journal with nothing to cancel must not end the demotions of a later deployment.
+    if was_settled && step.status.is_final() {
+        step.cleared.clear();
+    }
+    Ok(step)
 }
 
 /// Returns an error if the cluster, the build or the rule is not that of the deployment.
@@ -285,6 +292,7 @@ fn with_summary(mut step: DeployStep, deployment: Deployment, observed: Option<&
             format!("{}, but not to {}, which joined later or did not run", step.message, named(&left_out));
         step = DeployStep::new(StepStatus::Stopped, message);
     }
+    add_demotions(&mut step, &deployment);
     // A hand-back in progress would name partitions that are about to be helped.
     let mut entries = deployment.reordered.values().flat_map(|it| it.values());
     if deployment.history.is_some() && (step.status.is_final() || entries.all(Reorder::is_settled)) {

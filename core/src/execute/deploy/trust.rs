@@ -5,10 +5,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{
-    deployment::{Deployment, MemberState},
-    state::State,
-};
+use super::deployment::{Deployment, MemberState};
 use crate::{cluster::BrokerId, execute::inspection::history::History};
 
 /// The best comes first.
@@ -50,13 +47,17 @@ pub(super) struct Trusts<'d> {
     with_losses: BTreeSet<BrokerId>,
     /// The brokers that have a replica which may not lead. There are few, and usually none.
     limited: Vec<BrokerId>,
-    is_cancelled: bool,
+    pub(super) is_cancelled: bool,
 }
 
 impl<'d> Trusts<'d> {
     pub(super) fn new(deployment: &'d Deployment) -> Self {
+        Self::with_cancellation(deployment, deployment.state.is_restoring())
+    }
+
+    /// Like `new`, but the caller says whether the user has cancelled, which the state of an ended deployment does not show.
+    pub(super) fn with_cancellation(deployment: &'d Deployment, is_cancelled: bool) -> Self {
         let history = deployment.history.as_ref();
-        let is_cancelled = matches!(deployment.state, State::Restoring { .. });
         let mut brokers = BTreeMap::new();
         for member in &deployment.brokers {
             let Some(history) = history else { break };
@@ -89,9 +90,13 @@ impl<'d> Trusts<'d> {
     }
 
     pub(super) fn of(&self, topic: &str, partition: i32, broker: BrokerId) -> Trust {
-        let has_lost =
-            |it: &History| self.with_losses.contains(&broker) && it.has_lost(topic, partition, broker);
+        let has_lost = |it: &History| self.has_losses(broker) && it.has_lost(topic, partition, broker);
         if self.history.is_some_and(has_lost) { Trust::Lost } else { self.of_broker(broker) }
+    }
+
+    /// Returns whether some replica of a broker lacks records.
+    pub(super) fn has_losses(&self, broker: BrokerId) -> bool {
+        self.with_losses.contains(&broker)
     }
 
     /// Returns whether some replica of a broker may not lead.

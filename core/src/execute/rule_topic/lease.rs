@@ -15,6 +15,7 @@ use super::{
     log::{RuleLog, RuleRecord, Stored},
 };
 use crate::{
+    cluster::BrokerId,
     error::{Error, ErrorCode},
     value::{ToJson as _, cut},
 };
@@ -50,6 +51,10 @@ pub struct LeaseRequest {
     pub take_over: bool,
     /// Whether to give the lease up.
     pub release: bool,
+    /// The `suspects` of a deployment's latest step, which the records demote.
+    pub suspects: Vec<BrokerId>,
+    /// The `cleared` brokers of that step. The records end a deployment's demotion of them.
+    pub cleared: Vec<BrokerId>,
 }
 
 impl LeaseRequest {
@@ -145,7 +150,11 @@ pub fn lease_step(request: &LeaseRequest) -> Result<LeaseStep, Error> {
         Ok(entries) => turn.decide(&entries),
         Err(problem) => (LeaseStatus::Unknown, problem),
     };
-    let Turn { memory, records, is_wanted, .. } = turn;
+    let Turn { memory, mut records, is_wanted, .. } = turn;
+    // A cancellation does not wait for the lease, so it may have to write these when it ends.
+    if matches!(status, LeaseStatus::Held | LeaseStatus::Released) {
+        records.extend(request.log.suspect_records(&request.suspects, &request.cleared));
+    }
     Ok(LeaseStep { status, message, records, is_wanted, state: memory.to_json() })
 }
 

@@ -17,11 +17,17 @@ use crate::{
 
 const RULE: &str = "rule";
 const DRAINED: &str = "drained/";
+/// The fields that each kind of mark has besides its version.
+const RETIRING: &str = "";
+const DEMOTED: &str = r#","demoted":true"#;
+const SUSPECT: &str = r#","demoted":true,"suspect":true"#;
 
 enum Content {
     Rule(Published),
     Retiring(BrokerId),
     Demoted(BrokerId),
+    /// Demoted by a deployment.
+    Suspect(BrokerId),
     Lease,
 }
 
@@ -33,8 +39,12 @@ fn content_of(stored: Stored<'_>) -> Result<Content, String> {
             .map(Content::Rule)
     } else if let Some(Ok(broker)) = stored.key.strip_prefix(DRAINED).map(str::parse) {
         stored.read("podstripeDrained", |field| {
-            let is_demoted = field.open_object("a mark")?.flag_or("demoted", false)?;
-            Ok(if is_demoted { Content::Demoted(broker) } else { Content::Retiring(broker) })
+            let mark = field.open_object("a mark")?;
+            Ok(match (mark.flag_or("demoted", false)?, mark.flag_or("suspect", false)?) {
+                (true, true) => Content::Suspect(broker),
+                (true, false) => Content::Demoted(broker),
+                (false, _) => Content::Retiring(broker),
+            })
         })
     } else if stored.key.starts_with(PREFIX) {
         LeaseRecord::read(stored).map(|_| Content::Lease)
@@ -46,18 +56,22 @@ fn content_of(stored: Stored<'_>) -> Result<Content, String> {
 impl RuleLog {
     /// Returns what the topic declares, `None` if it has no record of a rule, or why a record cannot be read.
     pub(crate) fn publication(&self) -> Result<Option<Published>, String> {
-        let (mut published, mut drained, mut demoted) = (None, Vec::new(), Vec::new());
+        let (mut published, mut drained, mut demoted, mut suspects) =
+            (None, Vec::new(), Vec::new(), Vec::new());
         for stored in self.stored() {
             match content_of(stored)? {
                 Content::Rule(rule) => published = Some(rule),
                 Content::Retiring(broker) => drained.push(broker),
                 Content::Demoted(broker) => demoted.push(broker),
+                Content::Suspect(broker) => suspects.push(broker),
                 Content::Lease => {}
             }
         }
-        drained.sort_unstable();
-        demoted.sort_unstable();
-        Ok(published.map(|published| Published { drained, demoted, ..published }))
+        demoted.extend(&suspects);
+        if let Some(published) = &mut published {
+            published.set_marks(Marks::new(&drained, &demoted).suspecting(&suspects));
+        }
+        Ok(published)
     }
 
     /// Returns the published pods and rules, which may be unknown. A topic that never had a record declares none.
@@ -85,6 +99,22 @@ impl RuleLog {
     /// Returns a text that changes with every publication.
     pub(crate) fn revision(&self) -> String {
         self.stored().find(|it| it.key == RULE).map_or("none".into(), |it| format!("{}", it.offset))
+    }
+
+    /// Returns the records that demote a deployment's `suspects`, and that restore the `cleared` brokers.
+    ///
+    /// An operator's mark is neither replaced nor removed. Nothing is written to a topic that cannot be read.
+    pub(super) fn suspect_records(&self, suspects: &[BrokerId], cleared: &[BrokerId]) -> Vec<RuleRecord> {
+        if suspects.is_empty() && cleared.is_empty() {
+            return Vec::new();
+        }
+        let Ok(Some(published)) = self.publication() else { return Vec::new() };
+        let marks = published.marks();
+        let new = suspects.iter().filter(|id| !marks.contains(**id));
+        let mut records: Vec<RuleRecord> = new.map(|id| mark_record(*id, Some(SUSPECT))).collect();
+        let restored = marks.suspects.iter().filter(|id| cleared.contains(id) && !suspects.contains(id));
+        records.extend(restored.map(|id| mark_record(*id, None)));
+        records
     }
 
     /// Returns tombstones for the unreadable records, except the rule's, which a publication replaces.
@@ -116,13 +146,18 @@ pub(crate) fn rule_record(published: &Published) -> RuleRecord {
 /// is, they only give the broker no replicas.
 pub(crate) fn mark_records(before: &Marks, after: &Marks) -> Vec<RuleRecord> {
     let (new, old) = (after.without(before), before.without(after));
-    let record = |broker: &BrokerId, fields: Option<&str>| RuleRecord {
+    let mut records: Vec<RuleRecord> =
+        new.retiring.iter().map(|id| mark_record(*id, Some(RETIRING))).collect();
+    records.extend(new.demoted.iter().map(|id| mark_record(*id, Some(DEMOTED))));
+    let restored = old.retiring.iter().chain(&old.demoted).filter(|id| !after.contains(**id));
+    records.extend(restored.map(|id| mark_record(*id, None)));
+    records
+}
+
+/// Returns the record of a broker's mark, or its tombstone if there are no `fields`.
+fn mark_record(broker: BrokerId, fields: Option<&str>) -> RuleRecord {
+    RuleRecord {
         key: format!("{DRAINED}{broker}"),
         value: fields.map(|fields| format!("{{\"podstripeDrained\":{VERSION}{fields}}}")),
-    };
-    let mut records: Vec<RuleRecord> = new.retiring.iter().map(|id| record(id, Some(""))).collect();
-    records.extend(new.demoted.iter().map(|id| record(id, Some(",\"demoted\":true"))));
-    let restored = old.retiring.iter().chain(&old.demoted).filter(|id| !after.contains(**id));
-    records.extend(restored.map(|id| record(id, None)));
-    records
+    }
 }

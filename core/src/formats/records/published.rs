@@ -14,12 +14,13 @@ const SOURCES: [(&str, RuleSource); 2] = [("topic", RuleSource::Topic), ("broker
 
 /// Reads the field `published` of a snapshot's settings.
 pub(super) fn published_from(field: &Field<'_>) -> Result<Published, Error> {
-    let known = ["source", "rules", "pods", "drained", "demoted", "by", "at", "problem"];
+    let known = ["source", "rules", "pods", "drained", "demoted", "suspects", "by", "at", "problem"];
     let object = field.object("a published rule", &known)?;
     Ok(Published {
         source: object.required("source", "the rule's source")?.choice(&SOURCES)?,
         drained: ids_in(&object, "drained")?,
         demoted: ids_in(&object, "demoted")?,
+        suspects: ids_in(&object, "suspects")?,
         problem: object.optional_text("problem", "a reason", MAX_NAME_BYTES)?.map(Into::into),
         ..publication_in(&object)?
     })

@@ -207,7 +207,7 @@ class DeployLog(_ProbedLog[DeployStep]):
             say("to finish the undo, run the command with --cancel; without that, it deploys the new build again")
         elif not is_held and step.status == "stopped" and step.deployed and step.hand_back is not None:
             say(f"to restore the old build and the replica order, run the same command with {shlex.join(self._cancel)}")
-            say("until then, apply no other plan: it could let a broker with the new build lead again")
+            say("until then, apply no other plan unless the rule is published: it could let the new build lead again")
         elif not is_held and step.hand_back is not None and step.hand_back.reordered:
             first = f"repair broker {ids(step.hand_back.brokers)}, and then " if step.hand_back.brokers else ""
             say(f"to restore the replica order, {first}run deploy --cancel with the same journal")

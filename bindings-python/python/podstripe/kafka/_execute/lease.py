@@ -9,6 +9,7 @@ import socket
 import time
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from threading import Event, Lock, Thread
 from typing import TYPE_CHECKING
@@ -23,13 +24,15 @@ from .cluster import Cluster
 from .error import LeaseError
 
 if TYPE_CHECKING:
-    from ... import Finding, LeaseStep, RuleRecord
+    from ... import DeployStep, Finding, LeaseStep, RuleRecord
 
 POLL_SECONDS = 0.5
 RENEW_SECONDS = 2
 PATIENCE_SECONDS = 120
 """How long a run waits for `enforce` to give way, and how long a holder waits for the topic to return."""
 RELEASE_SECONDS = 2
+RECORD_SECONDS = 5
+"""How long the release may take if it also has to record a deployment's suspects."""
 MAX_ROUNDS = 10
 """The most claims that a run makes without a pause."""
 
@@ -47,6 +50,14 @@ def identity() -> tuple[str, str]:
 def is_overruled(findings: Iterable[Finding]) -> bool:
     """Returns whether the cluster's rule rejects a run, so that it need not ask for the lease."""
     return any(it.severity == "error" and it.code in ("RULE_CONFLICT", "RULE_UNKNOWN") for it in findings)
+
+
+@dataclass(frozen=True)
+class _Demotions:
+    """The `suspects` and `cleared` brokers of a deployment's step."""
+
+    suspects: tuple[int, ...] = ()
+    cleared: tuple[int, ...] = ()
 
 
 class Lease:
@@ -81,6 +92,8 @@ class Lease:
         self._is_held = False
         self._loss: str | None = None
         self._failing_since: float | None = None
+        self._cluster: Cluster | None = None
+        self._demotions = self._recorded = _Demotions()
         self.is_wanted = False
         """Whether another run waits for this one to give way."""
 
@@ -107,13 +120,16 @@ class Lease:
                 self._warn(f"going on without the lease: {error.reason}")
 
         cluster.guard = None
-        if self._topic is None and cluster.observer is not None and cluster.observer.has_topic(TOPIC):
-            self._bind(cluster)
+        if self._bind_for_repair(cluster):
             Thread(target=attempt, daemon=True).start()
 
     def describe(self, task: str) -> None:
         """Tells other runs what this one does."""
         self._what = f"{self._command} ({task})"
+
+    def demote(self, cluster: Cluster | None, step: DeployStep) -> None:
+        """Records a deployment's suspects with the next renewal or the release, so that the run need not wait for it."""
+        self._cluster, self._demotions = cluster, _Demotions(tuple(step.suspects), tuple(step.cleared))
 
     @property
     def is_lost(self) -> bool:
@@ -154,9 +170,27 @@ class Lease:
     def close(self) -> None:
         """Releases the lease. If that fails, it expires."""
         self._closed.set()
-        if self._topic is not None and self._loss is None:
-            with suppress(*FAILURES, RuntimeError):
-                within(RELEASE_SECONDS, self._settle)
+        is_recorded = self._recorded == self._demotions
+        if self._cluster is not None and not is_recorded:
+            # A cancellation can end before it has asked for the lease.
+            self._bind_for_repair(self._cluster)
+        if self._topic is None or self._loss is not None:
+            return
+        try:
+            within(RELEASE_SECONDS if is_recorded else RECORD_SECONDS, self._settle)
+        except (*FAILURES, RuntimeError) as error:
+            if self._demotions.suspects != self._recorded.suspects:
+                self._warn(
+                    f"cannot record in topic {TOPIC} which brokers must not lead: {cause_of(error)}; "
+                    "other plans will not know that until you run deploy again"
+                )
+
+    def _bind_for_repair(self, cluster: Cluster) -> bool:
+        """Starts to use the topic if it exists, without reading the rule. Returns whether it did so now."""
+        if self._topic is not None or cluster.observer is None or not cluster.observer.has_topic(TOPIC):
+            return False
+        self._bind(cluster)
+        return True
 
     def _bind(self, cluster: Cluster) -> None:
         self._topic, self._journal_id, self._identity = RuleTopic(cluster.admin), self._journal(), identity()
@@ -211,7 +245,7 @@ class Lease:
         assert self._topic is not None
         with self._lock:
             for _ in range(MAX_ROUNDS):
-                log, (who, since) = self._topic.read(), self._identity
+                log, (who, since), demotions = self._topic.read(), self._identity, self._demotions
                 step = lease_step(
                     log,
                     time.monotonic_ns() // 10**6,
@@ -224,11 +258,15 @@ class Lease:
                     gives_way=self._gives_way,
                     take_over=self._take_over,
                     release=self._closed.is_set(),
+                    suspects=demotions.suspects,
+                    cleared=demotions.cleared,
                 )
                 self._state, self.is_wanted = step.state, step.is_wanted
                 if step.status == "lost":
                     self._loss = step.message
                 self._topic.write(step.records)
+                if step.status in ("held", "released"):
+                    self._recorded = demotions
                 if step.status != "pending":
                     break
             return step
