@@ -87,3 +87,12 @@ def test_no_broker_restarts_without_a_known_majority(voters, lagging, restarted)
     order = cluster(voters, lagging).rollout()
     assert {id for step in order.steps for id in step.brokers} == restarted
     assert severities(order) == ([] if restarted else ["warning"])
+
+
+@pytest.mark.parametrize(
+    ("voters", "lagging"), [([1, 2, 3], (3,)), ([1, 2], ()), ([1, 3, 4], (3,)), ([1, 2, 4], None), ([], None)]
+)
+def test_naming_the_voters_keeps_what_is_known_of_their_lag(voters, lagging):
+    named = load(cluster([1, 2, 3], [3]), voters=voters)
+    assert json.loads(named.to_json())["quorum"]["lagging"] == (None if lagging is None else list(lagging))
+    assert ("warning" in severities(named.audit())) == bool(lagging)

@@ -34,6 +34,19 @@ impl Quorum {
         voters.dedup();
         Self { voters, leader: None, lagging: None }
     }
+
+    /// Adds what an earlier input says about these voters, where this one says nothing.
+    pub(crate) fn informed_by(mut self, earlier: &Self) -> Self {
+        self.leader = self.leader.or(earlier.leader.filter(|id| self.voters.contains(id)));
+        if let (None, Some(lagging)) = (&self.lagging, &earlier.lagging) {
+            let lagging: Vec<BrokerId> =
+                lagging.iter().copied().filter(|id| self.voters.contains(id)).collect();
+            // An empty list would vouch for the voters that the earlier input lacks.
+            let knows_all = self.voters.iter().all(|id| earlier.voters.contains(id));
+            self.lagging = (knows_all || !lagging.is_empty()).then_some(lagging);
+        }
+        self
+    }
 }
 
 /// The capacity of the volume that holds a log directory. Directories on the same volume report the same figures.

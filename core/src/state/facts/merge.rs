@@ -289,6 +289,10 @@ impl ClusterFacts<'_> {
         {
             conflicts.push("the voters of the quorum".into());
         }
+        let quorum = match (quorum, &known.quorum) {
+            (Some(later), Some(earlier)) if !later.voters.is_empty() => Some(later.informed_by(earlier)),
+            (quorum, _) => quorum,
+        };
         choose(&mut known.quorum, quorum, rank.effect(Subject::Quorum));
         choose(&mut known.kafka_version, kafka_version, rank.effect(Subject::Version));
         choose(&mut known.cluster_id, cluster_id, rank.effect(Subject::Part(Part::Topics)));
