@@ -768,10 +768,8 @@ export interface LeaseStepRequest {
   takeOver?: boolean | null;
   /** Whether to give the lease up. */
   release?: boolean | null;
-  /** The `suspects` of a deployment's latest step, which the records demote. */
-  suspects?: readonly number[] | string | null;
-  /** The `cleared` brokers of that step. The records end a deployment's demotion of them. */
-  cleared?: readonly number[] | string | null;
+  /** The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release. */
+  demotions?: string | null;
 }
 
 export interface LoadOptions {

@@ -143,7 +143,8 @@ export type WarningCode =
   | "SHARED_TOPIC_ISOLATED"
   | "PLACEMENT_CONSTRAINT"
   | "POD_RACKS_NARROW"
-  | "SINGLE_REPLICA";
+  | "SINGLE_REPLICA"
+  | "SUSPECT_BROKER";
 /** A stable code to match on. See docs/codes.md. */
 export type FindingCode =
   | "ALREADY_UNDER_MIN_ISR"
@@ -554,8 +555,17 @@ export interface Published {
   problem?: string;
   /** The brokers that the rule topic records as demoted. */
   demoted?: number[];
-  /** Those of `demoted` that a held or failed deployment keeps from leading. */
-  suspects?: number[];
+  /** The brokers that a held or failed deployment keeps from leading, by id. */
+  suspects?: Suspect[];
+}
+/** A broker that a held or failed deployment keeps from leading. */
+export interface Suspect {
+  /** The broker. */
+  broker: number;
+  /** A digest of the deployment's restart command. */
+  build: string;
+  /** The id of the deployment's journal. */
+  journal: string;
 }
 /** A broker. */
 export interface Broker {
@@ -3080,10 +3090,8 @@ export interface DeployStep {
   comparison?: BrokerComparison;
   /** The brokers that are kept from leading, or `null` if there are none or that is still in progress. */
   handBack?: HandBack;
-  /** The brokers that other plans must not make leaders, because their build or data is in doubt. Pass them to the lease. */
-  suspects?: number[];
-  /** The brokers that may lead again, even if they were suspects before. Pass them to the lease. */
-  cleared?: number[];
+  /** Which brokers other plans must not let lead. Pass this text to `leaseStep`, which records them in the cluster. */
+  demotions?: string;
 }
 /** What a driver must do to collect samples. */
 export interface ProbeWork {

@@ -12,7 +12,7 @@ RELEASES = pytest.mark.parametrize(("version", "is_accepted"), [("4.3", True), (
 
 
 def cordoned(version):
-    """Returns a cluster whose broker 1 is cordoned. Partition 0 is on brokers 1, 2 and 3, and partition 3 on 4, 2 and 3."""
+    """Returns a cluster whose broker 1 is cordoned. That broker has a replica of partition 0, and none of 3."""
     parts = json.loads(stock(kafkaVersion=version).to_json())
     parts["brokers"][0]["cordoned"] = True
     return load(parts)
@@ -29,7 +29,9 @@ def errors(result):
 @RELEASES
 def test_a_plan_may_keep_a_replica_there_only_in_4_3(version, is_accepted):
     cluster, plan = cordoned(version), moving(0, [2, 1, 3])
-    assert (not errors(cluster.validate(plan))) == is_accepted
+    checked = cluster.validate(plan)
+    assert (not errors(checked)) == is_accepted
+    assert any(it.code == "BROKER_CORDONED" for it in checked.causes) != is_accepted
     assert (apply_step(cluster.to_json(), 0, plan=plan, first=True).status == "confirm") == is_accepted
 
 
@@ -45,6 +47,14 @@ def test_a_drain_of_another_broker_leaves_its_replicas_in_4_3(version, is_accept
     assert 1 not in receivers(planned)
     assert any(1 in it.removed for it in planned.moves) != is_accepted
     assert any(it.code == "CORDON_ADDS_MOVES" for it in planned.findings) != is_accepted
+
+
+@RELEASES
+def test_draining_it_says_that_the_rollback_would_be_rejected(version, is_accepted):
+    cluster = cordoned(version)
+    (note,) = (it for it in cluster.drain([1]).notes if it.code == "ROLLBACK_REJECTED")
+    assert note.message.startswith("apply" if is_accepted else "Kafka")
+    assert ("ROLLBACK_REJECTED" in cluster.drain([2]).notes) != is_accepted
 
 
 def test_a_cordon_does_not_prevent_a_demotion_in_4_3():

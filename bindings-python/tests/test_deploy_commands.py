@@ -122,10 +122,11 @@ def test_a_first_step_that_waits_for_the_lease_is_still_a_first_step(monkeypatch
         actions=[SimpleNamespace(kind="restart")],
         findings=(),
         journal="",
+        demotions=None,
         is_undoing=False,
         awaits_promotion=False,
     )
-    steps, firsts = iter([restart, SimpleNamespace(status="done", journal="")]), []
+    steps, firsts = iter([restart, SimpleNamespace(status="done", journal="", demotions=None)]), []
     lease = Mock(**{"take.return_value": False, "confirm.side_effect": [False, True]})
     driver = _Driver(Mock(), Mock(), Mock(), {"retry": True}, lease, print)
     monkeypatch.setattr(driver, "decide", lambda first=False: firsts.append(first) or next(steps))

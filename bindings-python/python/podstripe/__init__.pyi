@@ -160,6 +160,7 @@ from ._results.common import (
     RuleRecord as RuleRecord,
     Settings as Settings,
     Share as Share,
+    Suspect as Suspect,
     TopicDifference as TopicDifference,
     TopicState as TopicState,
     TopicToInspect as TopicToInspect,

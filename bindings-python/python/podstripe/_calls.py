@@ -1827,8 +1827,7 @@ def lease_step(
     gives_way: bool | None = None,
     take_over: bool | None = None,
     release: bool | None = None,
-    suspects: IdsLike | None = None,
-    cleared: IdsLike | None = None,
+    demotions: str | None = None,
 ) -> LeaseStep:
     """Return what a run must do next to take, keep or release the lease of a cluster. Changes nothing.
 
@@ -1850,8 +1849,7 @@ def lease_step(
         gives_way: Whether the run is automatic, and so gives way to those that are not.
         take_over: Whether to take the lease even from a run that is alive.
         release: Whether to give the lease up.
-        suspects: The `suspects` of a deployment's latest step, which the records demote.
-        cleared: The `cleared` brokers of that step. The records end a deployment's demotion of them.
+        demotions: The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release.
 
     >>> lease_step({"records": [], "end": 0}, 0, "4f2a").message
     'claiming the lease'

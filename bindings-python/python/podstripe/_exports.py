@@ -201,6 +201,7 @@ HOMES = {
     "Start": "_results.follower_start",
     "StrayLeft": "_results.impact",
     "Strays": "_results.strays",
+    "Suspect": "_results.common",
     "ThinReplica": "_results.impact",
     "Topic": "_types",
     "TopicConditions": "_results.blast_radius",

@@ -64,7 +64,8 @@ pub use probe::{
 };
 pub(crate) use rule_topic::{
     layout::{Layout, REQUIRED_CONFIGS},
-    publication::{mark_records, rule_record},
+    mark::mark_records,
+    publication::rule_record,
 };
 pub use rule_topic::{
     lease::{LeaseRequest, LeaseStatus, LeaseStep, lease_step},

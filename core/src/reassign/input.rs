@@ -63,7 +63,7 @@ impl<'a> PlanInput<'a> {
             }
             Goal::Fill(brokers) => {
                 stated.fills.clone_from(brokers);
-                stated.restores = brokers.iter().copied().filter(|id| marks.contains(*id)).collect();
+                stated.restores = brokers.iter().copied().filter(|id| marks.can_restore(*id)).collect();
             }
             Goal::BalanceLeaders => stated.demotes = self.demote.to_vec(),
             Goal::ReplicationFactor(factor) => stated.replication_factor = u32::try_from(*factor).ok(),

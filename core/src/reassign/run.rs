@@ -72,7 +72,7 @@ fn plan_avoiding(
     closed.extend(limits.to.iter().flat_map(|to| missing(judge.index().ids(), to)));
     let (sizes, positions) = if *goal == Goal::BalanceLeaders { (&NO_SIZES, 1) } else { (sizes, usize::MAX) };
     if *goal == Goal::BalanceLeaders {
-        closed.extend(&judge.marks().demoted);
+        closed.extend(judge.marks().demoted.iter().chain(&judge.marks().suspects));
         if limits.topics.is_some() {
             let topics = current.topics.iter().filter(|topic| limits.selects(topic)).cloned().collect();
             current = Cow::Owned(ClusterState { topics });
@@ -256,7 +256,7 @@ fn unchecked(planner: Planner<'_>, is_optional: bool) -> Reassigned {
         Plan { entries: changes.iter().map(|change| change.now.planned(&change.topic.name)).collect() };
     let moves = changes.iter().map(move_of).collect();
     let plan = Plan { entries: changes.into_iter().map(Change::into_entry).collect() };
-    let notes = execution_notes(judge, [&rollback]);
+    let notes = execution_notes(judge, [(&plan, &rollback)]);
     Reassigned { findings, plan, rollback, remaining, unreachable, notes, moves, ..Reassigned::default() }
 }
 
@@ -275,20 +275,31 @@ fn move_of(change: &Change<'_>) -> PartitionMove {
     }
 }
 
-/// Returns notes on what Kafka would reject or time out on, because of the brokers in these rollbacks.
+/// Returns notes on what would be rejected or time out, because of the brokers in the rollbacks of these plans.
+///
+/// Each pair is a plan and its rollback, with the same partitions in the same order.
 pub(crate) fn execution_notes<'p>(
     judge: &Judge<'_>,
-    rollbacks: impl IntoIterator<Item = &'p Plan>,
+    pairs: impl IntoIterator<Item = (&'p Plan, &'p Plan)>,
 ) -> Vec<Note> {
-    let replicas = rollbacks.into_iter().flat_map(|plan| &plan.entries).flat_map(|entry| &entry.replicas);
-    let ids: BTreeSet<_> =
-        replicas.copied().filter(|id| judge.is_refused(*id) || !judge.is_up(*id)).collect();
-    let refused: Vec<_> = ids.iter().copied().filter(|id| judge.is_refused(*id)).collect();
+    let mut ids = BTreeSet::new();
+    for (plan, rollback) in pairs {
+        for (planned, restored) in plan.entries.iter().zip(&rollback.entries) {
+            let returns_to_cordon = |id: BrokerId| judge.is_cordoned(id) && !planned.replicas.contains(&id);
+            let replicas = restored.replicas.iter().copied();
+            ids.extend(
+                replicas.filter(|id| judge.is_refused(*id) || !judge.is_up(*id) || returns_to_cordon(*id)),
+            );
+        }
+    }
+    let refused: Vec<_> =
+        ids.iter().copied().filter(|id| judge.is_refused(*id) || judge.is_cordoned(*id)).collect();
     let down: Vec<_> = ids.iter().copied().filter(|id| !judge.is_up(*id)).collect();
     let mut notes = Vec::new();
     if !refused.is_empty() {
+        let who = if refused.iter().any(|id| judge.is_refused(*id)) { "Kafka" } else { "apply" };
         let message = format!(
-            "Kafka would reject the rollback, because it names unregistered or cordoned {}",
+            "{who} would reject the rollback, because it names unregistered or cordoned {}",
             named(&refused)
         );
         notes.push(Note::new(NoteCode::RollbackRejected, message));

@@ -12,8 +12,7 @@ pub(crate) struct Marks {
     pub(crate) retiring: Vec<BrokerId>,
     /// The brokers that lead only if no other replica can.
     pub(crate) demoted: Vec<BrokerId>,
-    /// The brokers that a deployment has demoted. A plan that returns one to service does not make it any safer, so only
-    /// `after` removes a broker from this list.
+    /// The brokers that a deployment keeps from leading. They count as demoted, and no plan changes this list.
     pub(crate) suspects: Vec<BrokerId>,
 }
 
@@ -30,7 +29,7 @@ impl Marks {
         marks
     }
 
-    /// Sets the brokers that a deployment has demoted.
+    /// Sets the brokers that a deployment keeps from leading.
     pub(crate) fn suspecting(self, suspects: &[BrokerId]) -> Self {
         let mut suspects = missing(suspects, &[]);
         suspects.sort_unstable();
@@ -38,7 +37,11 @@ impl Marks {
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
-        self.retiring.is_empty() && self.demoted.is_empty()
+        self.retiring.is_empty() && !self.has_demoted()
+    }
+
+    pub(crate) const fn has_demoted(&self) -> bool {
+        !self.demoted.is_empty() || !self.suspects.is_empty()
     }
 
     pub(crate) fn is_retiring(&self, broker: BrokerId) -> bool {
@@ -46,12 +49,17 @@ impl Marks {
     }
 
     pub(crate) fn is_demoted(&self, broker: BrokerId) -> bool {
-        self.demoted.binary_search(&broker).is_ok()
+        self.demoted.binary_search(&broker).is_ok() || self.suspects.binary_search(&broker).is_ok()
     }
 
     /// Returns whether a broker is retiring or demoted.
     pub(crate) fn contains(&self, broker: BrokerId) -> bool {
         self.is_retiring(broker) || self.is_demoted(broker)
+    }
+
+    /// Returns whether an operator has retired or demoted a broker, so that a plan can return it to service.
+    pub(crate) fn can_restore(&self, broker: BrokerId) -> bool {
+        self.is_retiring(broker) || self.demoted.binary_search(&broker).is_ok()
     }
 
     /// Returns these marks together with others.
@@ -73,10 +81,7 @@ impl Marks {
 
     /// Returns the marks once a plan has run. A goal for only some topics marks no broker.
     pub(crate) fn after(&self, goal: &PlanGoal) -> Self {
-        let mut marks =
-            if goal.some_topics { self.without(&Self::restored_by(goal)) } else { self.during(goal) };
-        marks.suspects.retain(|id| marks.demoted.contains(id));
-        marks
+        if goal.some_topics { self.without(&Self::restored_by(goal)) } else { self.during(goal) }
     }
 
     /// Returns both marks for each broker that a plan returns to service.

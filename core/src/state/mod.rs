@@ -82,7 +82,7 @@ pub(crate) use plan::{PrintedPlan, partition_repeated, sort_rows};
 pub use plan_goal::PlanGoal;
 pub(crate) use probe_topic::PROBE_TOPIC;
 pub(crate) use published::{DeclaredRule, PodMembers, pod_members, same_rules, unfit_topic};
-pub use published::{Published, RuleSource};
+pub use published::{Published, RuleSource, Suspect};
 pub use replica_counts::ReplicaCounts;
 #[cfg(feature = "schema")]
 pub(crate) use rule_data::RuleData;

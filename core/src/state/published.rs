@@ -70,9 +70,22 @@ pub struct Published {
     /// The brokers that the rule topic records as demoted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub demoted: Vec<BrokerId>,
-    /// Those of `demoted` that a held or failed deployment keeps from leading.
+    /// The brokers that a held or failed deployment keeps from leading, by id.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub suspects: Vec<BrokerId>,
+    pub suspects: Vec<Suspect>,
+}
+
+/// A broker that a held or failed deployment keeps from leading.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct Suspect {
+    /// The broker.
+    pub broker: BrokerId,
+    /// A digest of the deployment's restart command.
+    pub build: String,
+    /// The id of the deployment's journal.
+    pub journal: String,
 }
 
 impl Published {
@@ -85,11 +98,16 @@ impl Published {
     }
 
     pub(crate) fn marks(&self) -> Marks {
-        Marks::new(&self.drained, &self.demoted).suspecting(&self.suspects)
+        let suspects: Vec<BrokerId> = self.suspects.iter().map(|it| it.broker).collect();
+        Marks::new(&self.drained, &self.demoted).suspecting(&suspects)
     }
 
     pub(crate) fn set_marks(&mut self, marks: Marks) {
-        Marks { retiring: self.drained, demoted: self.demoted, suspects: self.suspects } = marks;
+        (self.drained, self.demoted) = (marks.retiring, marks.demoted);
+    }
+
+    pub(crate) fn suspect(&self, broker: BrokerId) -> Option<&Suspect> {
+        self.suspects.iter().find(|it| it.broker == broker)
     }
 
     pub(crate) fn pod_of(&self, broker: BrokerId) -> Option<&str> {

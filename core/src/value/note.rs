@@ -72,7 +72,7 @@ codes! {
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
         /// The input does not show logs that the broker has renamed in order to delete or move them.
         RenamedLogsNotShown = "RENAMED_LOGS_NOT_SHOWN",
-        /// The rollback names unregistered or cordoned brokers, so Kafka would reject it.
+        /// The rollback names unregistered or cordoned brokers, so Kafka or apply would reject it.
         RollbackRejected = "ROLLBACK_REJECTED",
         /// A moving partition has a replica on a stopped broker, where Kafka's tool cannot set a throttle.
         SourceBrokerDown = "SOURCE_BROKER_DOWN",

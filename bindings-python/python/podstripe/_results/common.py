@@ -203,8 +203,22 @@ class Published:
     """Why the rules are unknown, or `None` if they are known."""
     demoted: tuple[int, ...] = ()
     """The brokers that the rule topic records as demoted."""
-    suspects: tuple[int, ...] = ()
-    """Those of `demoted` that a held or failed deployment keeps from leading."""
+    suspects: Rows[Suspect] = ()
+    """The brokers that a held or failed deployment keeps from leading, by id."""
+
+
+@with_added_fields
+@with_key
+@dataclass(frozen=True, slots=True)
+class Suspect:
+    """A broker that a held or failed deployment keeps from leading."""
+
+    broker: int
+    """The broker."""
+    build: str
+    """A digest of the deployment's restart command."""
+    journal: str
+    """The id of the deployment's journal."""
 
 
 @with_added_fields

@@ -71,11 +71,9 @@ class DeployStep(Answer):
     """The changes in the brokers since their restart, or `None` if they are not inspected."""
     hand_back: HandBack | None = None
     """The brokers that are kept from leading, or `None` if there are none or that is still in progress."""
-    suspects: tuple[int, ...] = ()
-    """The brokers that other plans must not make leaders, because their build or data is in doubt. Pass them to the
-    lease."""
-    cleared: tuple[int, ...] = ()
-    """The brokers that may lead again, even if they were suspects before. Pass them to the lease."""
+    demotions: str | None = None
+    """Which brokers other plans must not let lead. Pass this text to `lease_step`, which records them in the
+    cluster."""
 
 
 @with_added_fields

@@ -183,6 +183,7 @@ WarningCode = Literal[
     "PLACEMENT_CONSTRAINT",
     "POD_RACKS_NARROW",
     "SINGLE_REPLICA",
+    "SUSPECT_BROKER",
 ]
 """A stable code to match on. See docs/codes.md."""
 

@@ -332,7 +332,7 @@ impl<'a> Walk<'a> {
         findings.extend(self.short_replicas.finding(Severity::Info));
         findings.extend(incomplete_drain(&self.judge.marks().retiring, &[], cluster.current, Severity::Info));
         findings.extend(incomplete_demotion(self.judge.marks(), cluster.current));
-        findings.extend(suspect_brokers(self.judge));
+        findings.extend(suspect_brokers(self.judge, cluster.current));
         let is_uneven = self.sets.iter().any(|count| count.is_uneven(self.judge));
         findings.extend(skews::joined_without_pod(joined, is_uneven));
         skews::check(cluster, &self.sets, isolation.violations == 0, findings, &mut self.aims);

@@ -170,7 +170,9 @@ fn cause_of(finding: &Finding, judge: Option<&Judge<'_>>) -> FindingCode {
         FindingCode::CancelFirst | FindingCode::NothingLeftInSync => return FindingCode::ReassignmentStuck,
         FindingCode::MixedReplicationFactors => return FindingCode::ReplicationFactor,
         FindingCode::UnavailableBroker | FindingCode::UnavailableBrokerKept => {
-            let is_closed = |judge: &Judge<'_>, id| judge.is_refused(id) || judge.is_cordoned(id);
+            let is_closed = |judge: &Judge<'_>, id| {
+                judge.is_refused(id) || code == FindingCode::UnavailableBroker && judge.is_cordoned(id)
+            };
             let is_cordoned =
                 judge.is_none_or(|judge| finding.brokers.iter().any(|id| is_closed(judge, *id)));
             if is_cordoned { FindingCode::BrokerCordoned } else { code }

@@ -245,7 +245,7 @@ codes! {
         SingleReplica = "SINGLE_REPLICA",
         /// The input has replica sizes or disk capacities for only part of the cluster.
         SizesUnknown = "SIZES_UNKNOWN",
-        /// A held or failed deployment keeps a broker from leading, or a plan would let such a broker lead.
+        /// A held or failed deployment keeps a broker from leading. A plan or another deployment may let it lead again.
         SuspectBroker = "SUSPECT_BROKER",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
@@ -257,7 +257,7 @@ codes! {
         TooFewBrokers = "TOO_FEW_BROKERS",
         /// A topic in the plan is marked for deletion.
         TopicMarkedForDeletion = "TOPIC_MARKED_FOR_DELETION",
-        /// The plan adds a replica to a fenced or stopping broker, or lists one on a cordoned broker.
+        /// The plan adds a replica to a fenced or stopping broker, or to a cordoned one. From Kafka 4.4, it may not keep one on a cordoned broker either.
         UnavailableBroker = "UNAVAILABLE_BROKER",
         /// A fenced or stopping broker keeps the replica it has.
         UnavailableBrokerKept = "UNAVAILABLE_BROKER_KEPT",
@@ -332,6 +332,7 @@ impl FindingCode {
             | Self::NothingLeftInSync
             | Self::NothingToCopyFrom
             | Self::UnavailableBroker
+            | Self::SuspectBroker
             | Self::ThrottleTooLow
             | Self::TooFewBrokers => &[Error, Warning],
             Self::IsolationBroken

@@ -1,16 +1,23 @@
 //! Checks what a change does to brokers that are retiring or demoted.
 
-use alloc::{collections::BTreeSet, format, string::ToString, vec, vec::Vec};
+use alloc::{
+    collections::BTreeSet,
+    format,
+    string::{String, ToString},
+    vec,
+    vec::Vec,
+};
 
 use super::{change::Known, receivers::receiving};
 use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, Topics, located, topics_of},
     cluster::BrokerId,
     error::{are, count_of, named},
-    state::{ClusterState, Marks, PlanGoal, Row, missing},
+    state::{ClusterState, Leader, Marks, PlanGoal, Row, missing},
 };
 
-const END_DEPLOYMENT: &str = "resume, undo or cancel the deployment with its journal";
+const END_DEPLOYMENT: &str =
+    "resume, undo or cancel the deployment with its journal, or deploy another build";
 
 /// Reports the brokers that a plan returns to service, and the moves to those that stay retiring.
 pub(super) fn refilled(
@@ -60,7 +67,7 @@ pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, marks: &Marks) -> 
     let (ids, count) = new_leaders(&marks.suspects, rows, topics);
     if count > 0 {
         let message = format!(
-            "{} would lead {} more, although a held or failed deployment forbids that; {END_DEPLOYMENT}",
+            "{} would lead {} more, although a held or failed deployment has found a risk there; {END_DEPLOYMENT}",
             named(&ids),
             count_of("partition", count)
         );
@@ -69,14 +76,21 @@ pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, marks: &Marks) -> 
     findings
 }
 
-/// Reports the brokers that a deployment has demoted.
-pub(crate) fn suspect_brokers(judge: &Judge<'_>) -> Option<Finding> {
+/// Reports the brokers that a deployment has put in doubt, and whether they lead anyway.
+pub(crate) fn suspect_brokers(judge: &Judge<'_>, current: &ClusterState) -> Option<Finding> {
     // A broker that has left the cluster can do no harm.
     let ids: Vec<BrokerId> =
         judge.marks().suspects.iter().copied().filter(|id| judge.broker(*id).is_some()).collect();
-    let message = format!("a held or failed deployment keeps {} from leading; {END_DEPLOYMENT}", named(&ids));
-    (!ids.is_empty())
-        .then(|| Finding::new(FindingCode::SuspectBroker, Severity::Warning, message).with_brokers(ids))
+    if ids.is_empty() {
+        return None;
+    }
+    let partitions = current.topics.iter().flat_map(|topic| &topic.partitions);
+    let led = partitions.filter(|now| matches!(now.leader, Leader::Broker(id) if ids.contains(&id))).count();
+    let exposed =
+        if led > 0 { format!(" (still leading {})", count_of("partition", led)) } else { String::new() };
+    let message =
+        format!("a held or failed deployment has put {} in doubt{exposed}; {END_DEPLOYMENT}", named(&ids));
+    Some(Finding::new(FindingCode::SuspectBroker, Severity::Warning, message).with_brokers(ids))
 }
 
 /// Returns those of the brokers that become preferred leaders, and the number of partitions that they gain.
@@ -138,7 +152,7 @@ pub(crate) fn incomplete_demotion(marks: &Marks, current: &ClusterState) -> Opti
     let (mut ids, mut count) = (BTreeSet::new(), 0_u64);
     for now in current.topics.iter().flat_map(|topic| &topic.partitions) {
         let target = now.target();
-        let Some(leader) = target.first().filter(|id| marks.is_demoted(**id)) else { continue };
+        let Some(leader) = target.first().filter(|id| marks.demoted.contains(id)) else { continue };
         if target.iter().any(|id| !marks.contains(*id)) {
             ids.insert(*leader);
             count += 1;

@@ -9,8 +9,7 @@ use crate::{
     },
     error::Error,
     execute::LeaseRequest,
-    formats::ids_in,
-    limits::MAX_NAME_BYTES,
+    limits::{MAX_NAME_BYTES, MAX_RECORD_BYTES},
     value::Value,
 };
 
@@ -37,10 +36,8 @@ const FIELDS: &[Declared] = fields! {
     take_over: "flag",
     /// Whether to give the lease up.
     release: "flag",
-    /// The `suspects` of a deployment's latest step, which the records demote.
-    suspects: "ids",
-    /// The `cleared` brokers of that step. The records end a deployment's demotion of them.
-    cleared: "ids",
+    /// The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release.
+    demotions: "text",
 };
 
 pub(crate) const SIGNATURE: Signature =
@@ -70,8 +67,7 @@ impl LeaseRequest {
                 gives_way: object.flag_or("givesWay", false)?,
                 take_over: object.flag_or("takeOver", false)?,
                 release: object.flag_or("release", false)?,
-                suspects: ids_in(&object, "suspects")?,
-                cleared: ids_in(&object, "cleared")?,
+                demotions: object.optional_text("demotions", "a text", MAX_RECORD_BYTES)?.map(String::from),
             })
         })
     }

@@ -177,7 +177,7 @@ impl ClusterModel<'_> {
             records: (!keeps_rule)
                 .then_some(record)
                 .into_iter()
-                .chain(mark_records(&marked, &marks))
+                .chain(mark_records(old.as_ref().unwrap_or(&Published::default()), &marks))
                 .collect(),
             ..step
         };

@@ -111,7 +111,10 @@ impl ClusterModel<'_> {
                 })
             })?;
             if let Some(judge) = judge {
-                more.extend(execution_notes(judge, batches.iter().map(|batch| &batch.rollback)));
+                more.extend(execution_notes(
+                    judge,
+                    batches.iter().map(|batch| (&batch.plan, &batch.rollback)),
+                ));
             }
             Ok((batches, more, ledger))
         })?;

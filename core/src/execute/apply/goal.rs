@@ -18,7 +18,7 @@ const CORDONS: KafkaVersion = KafkaVersion::new(4, 3);
 /// Returns the records that bring the rule topic in line with a goal.
 pub(super) fn records(observed: &Observed<'_>, goal: &PlanGoal) -> Vec<RuleRecord> {
     let Some(published) = &observed.snapshot.settings.published else { return Vec::new() };
-    mark_records(&published.marks(), &published.marks().after(goal))
+    mark_records(published, &published.marks().after(goal))
 }
 
 /// Says what the records of a goal state, such as "broker 3 is retiring".
@@ -82,7 +82,7 @@ fn unrecorded(known: &Marks, goal: &PlanGoal) -> Vec<Finding> {
         );
         add(ids, message);
     }
-    let outdated: Vec<BrokerId> = goal.restores.iter().copied().filter(|id| known.contains(*id)).collect();
+    let outdated: Vec<BrokerId> = goal.restores.iter().copied().filter(|id| known.can_restore(*id)).collect();
     let message = format!("remove {} from the settings retiring and demoted", named(&outdated));
     add(outdated, message);
     findings

@@ -4,6 +4,7 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{
+    demotions::adopt_suspects,
     deployment::{Deployment, Member, MemberState},
     evidence::{coordinators_outside, is_unprobed, probing},
     inventory::Inventory,
@@ -54,7 +55,8 @@ pub(super) fn begin(
         findings.extend(without_hand_back(observed, judge, &brokers));
         findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut findings);
-        let deployment = new_deployment(request, observed, brokers, earlier);
+        let mut deployment = new_deployment(request, observed, brokers, earlier);
+        findings.extend(adopt_suspects(&mut deployment, observed, request.retry));
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);
         let mut message = if canaries.is_empty() {
@@ -109,7 +111,9 @@ fn new_deployment(
         }
     }
     let is_promoted = !brokers.iter().any(|member| member.canary);
+    let new_id = || digest(&format!("{} {}", request.now, request.build));
     Deployment {
+        journal_id: earlier.map_or_else(new_id, |it| it.journal_id.clone()),
         cluster_id: request.cluster.cluster_id.clone(),
         build: digest(&request.build),
         state: State::Deploying { position: Position::new(Stage::Gate, is_promoted), experiment: None },

@@ -1,41 +1,70 @@
-//! Decides which brokers the rule topic should record as demoted, so that other plans do not let them lead.
+//! Decides which brokers the rule topic records as suspects, so that other plans do not let them lead.
 
-use alloc::vec::Vec;
+use alloc::{format, vec::Vec};
 
-use super::{deployment::Deployment, result::DeployStep, trust::Trusts};
-use crate::{cluster::BrokerId, execute::StepStatus};
+use super::{
+    deployment::{Deployment, Member},
+    state::State,
+    trust::Trusts,
+};
+use crate::{
+    analysis::{Finding, FindingCode, Severity},
+    cluster::BrokerId,
+    error::named,
+    execute::{StepStatus, observed::Observed, rule_topic::mark::Demotions},
+};
 
-/// Returns the brokers that are kept from leading for longer than a restart. Cancelling ends a doubt about the build.
-fn demoted(deployment: &Deployment, trusts: &Trusts<'_>) -> Vec<BrokerId> {
-    deployment.ids(|member| {
+/// Returns what a deployment knows about its brokers after a step with this status.
+pub(super) fn demotions(deployment: &Deployment, status: StepStatus) -> Demotions {
+    // Cancelling ends a doubt about the build, but not a danger to the data.
+    let is_cancelled = status == StepStatus::Cancelled || deployment.state.is_restoring();
+    let trusts = Trusts::with_cancellation(deployment, is_cancelled);
+    let is_suspect = |member: &Member| {
         trusts.of_broker(member.id).is_lasting()
             || trusts.has_losses(member.id)
-            || member.is_doubted && !trusts.is_cancelled
-    })
+            || member.is_doubted && !is_cancelled
+    };
+    // A broker that has not been compared since its restart is in no list, and so keeps its record.
+    let may_lead = |member: &Member| !is_suspect(member) && !trusts.is_limited(member.id);
+    let is_undone = |member: &Member| deployment.state.undo().is_some() && !member.touched;
+    // The journal of a deployment that ended earlier does not know what a broker runs now.
+    let is_current = status == StepStatus::Done || matches!(deployment.state, State::Deploying { .. });
+    Demotions {
+        journal: deployment.journal_id.clone(),
+        build: deployment.build.clone(),
+        suspects: deployment.ids(is_suspect),
+        cleared: deployment.ids(|it| may_lead(it) && (is_cancelled || is_undone(it))),
+        replaced: deployment.ids(|it| may_lead(it) && is_current && it.has_new_build()),
+    }
 }
 
-/// Returns whether a deployment has ended and keeps no broker from leading.
-pub(super) fn is_settled(deployment: &Deployment) -> bool {
-    deployment.state.ending().is_some()
-        && deployment.reordered.is_empty()
-        && demoted(deployment, &Trusts::new(deployment)).is_empty()
-}
-
-/// Sets a step's `suspects` and `cleared`.
+/// Reports the suspects of a deployment with another journal, and no longer counts them as brokers with the old build.
 ///
-/// A broker that is in neither list keeps its record, which a deployment with another journal may have written.
-pub(super) fn add_demotions(step: &mut DeployStep, deployment: &Deployment) {
-    let is_cancelled = step.status == StepStatus::Cancelled || deployment.state.is_restoring();
-    let trusts = Trusts::with_cancellation(deployment, is_cancelled);
-    step.suspects = demoted(deployment, &trusts);
-    step.cleared = deployment.ids(|member| {
-        let has_known_build = if deployment.state.undo().is_some() {
-            !member.touched
-        } else {
-            member.touched && member.confirmed
-        };
-        (has_known_build || is_cancelled)
-            && !trusts.is_limited(member.id)
-            && !step.suspects.contains(&member.id)
-    });
+/// Without that journal, a broker is compared with its faulty self. The same build would therefore pass, so that is an error
+/// unless the user retries.
+pub(super) fn adopt_suspects(
+    deployment: &mut Deployment,
+    observed: &Observed<'_>,
+    retries: bool,
+) -> Option<Finding> {
+    let suspects = &observed.snapshot.settings.published.as_ref()?.suspects;
+    let unknown: Vec<_> = suspects
+        .iter()
+        .filter(|it| it.journal != deployment.journal_id && observed.is_live(it.broker))
+        .collect();
+    let ids: Vec<BrokerId> = unknown.iter().map(|it| it.broker).collect();
+    for member in &mut deployment.brokers {
+        member.touched |= ids.contains(&member.id);
+    }
+    let (severity, advice) = if !retries && unknown.iter().any(|it| it.build == deployment.build) {
+        (Severity::Error, "the command is the same, so use that journal")
+    } else {
+        (Severity::Warning, "check that yourself, because a restart ends the doubt")
+    };
+    let message = format!(
+        "a deployment with another journal has put {} in doubt, and this one cannot tell whether the earlier build has \
+         changed configs or lost records; {advice}",
+        named(&ids)
+    );
+    (!ids.is_empty()).then(|| Finding::new(FindingCode::SuspectBroker, severity, message).with_brokers(ids))
 }

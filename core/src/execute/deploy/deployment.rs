@@ -18,6 +18,8 @@ use crate::{
 };
 
 pub(super) struct Deployment {
+    /// Tells this journal's records in the rule topic from those of others. A later deployment with the journal keeps it.
+    pub(super) journal_id: String,
     pub(super) cluster_id: Option<String>,
     /// A digest, because a command may contain a secret.
     pub(super) build: String,

@@ -20,8 +20,8 @@ use crate::{
 
 /// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
 /// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1. Version 4 lacks `history` and the
-/// fields after it, and `isDoubted`.
-const VERSION: u32 = 5;
+/// fields after it, and `isDoubted`. Version 5 lacks `id`.
+const VERSION: u32 = 6;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
@@ -68,6 +68,8 @@ struct Stored {
     releasing: Option<u64>,
     #[serde(default, skip_serializing_if = "Inventory::is_empty")]
     inventory: Inventory,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    id: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -147,6 +149,7 @@ impl From<&DeployJournal> for Deployment {
         }
         Self {
             state: stored.state(),
+            journal_id: stored.id.unwrap_or_else(|| stored.build.clone()),
             cluster_id: stored.cluster_id,
             build: stored.build,
             since: stored.since,
@@ -195,6 +198,7 @@ impl From<Deployment> for DeployJournal {
             upcoming: deployment.upcoming,
             reordered: deployment.reordered,
             inventory: deployment.inventory,
+            id: Some(deployment.journal_id),
         })
     }
 }

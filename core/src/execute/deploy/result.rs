@@ -71,12 +71,9 @@ pub struct DeployStep {
     /// The brokers that are kept from leading, or `None` if there are none or that is still in progress.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hand_back: Option<HandBack>,
-    /// The brokers that other plans must not make leaders, because their build or data is in doubt. Pass them to the lease.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub suspects: Vec<BrokerId>,
-    /// The brokers that may lead again, even if they were suspects before. Pass them to the lease.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub cleared: Vec<BrokerId>,
+    /// Which brokers other plans must not let lead. Pass this text to `lease_step`, which records them in the cluster.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub demotions: Option<String>,
 }
 
 /// The brokers that a deployment keeps from leading.

@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     begin::{begin, digest},
-    demotions::{add_demotions, is_settled},
+    demotions::demotions,
     deployment::{Deployment, Member, MemberState},
     evidence::{assess, probing, watching},
     hand_back::{distrust_failed_build, hand_back, with_leadership},
@@ -24,6 +24,7 @@ use crate::{
     error::{Error, count_of, named},
     execute::{ProbeMemory, ProbeStatus, StepStatus, observed::Observed, probe::memory::Memory},
     state::{ids_where, missing},
+    value::ToJson as _,
 };
 
 /// The cluster, or why it cannot be read.
@@ -83,7 +84,6 @@ fn proceed(
     if let Some(message) = missing_capability(&deployment, intent, request) {
         return Ok(with_summary(DeployStep::new(StepStatus::Stopped, message), deployment, observed));
     }
-    let was_settled = intent == Intent::Cancel && is_settled(&deployment);
     match intent {
         Intent::Resume => deployment.resume(request.now),
         Intent::Retry => deployment.retry(observed, request.now),
@@ -96,12 +96,7 @@ fn proceed(
         State::Ended(_) => DeployStep::new(StepStatus::Cancelled, "the deployment is cancelled"),
         _ => run_stages(&mut deployment, intent, request, view)?,
     };
-    let mut step = with_summary(step, deployment, observed);
-    // An old journal with nothing to cancel must not end the demotions of a later deployment.
-    if was_settled && step.status.is_final() {
-        step.cleared.clear();
-    }
-    Ok(step)
+    Ok(with_summary(step, deployment, observed))
 }
 
 /// Returns an error if the cluster, the build or the rule is not that of the deployment.
@@ -282,6 +277,7 @@ fn conclusion(deployment: &Deployment) -> DeployStep {
 
 /// Adds the brokers by build, the reports and the journal to a step.
 fn with_summary(mut step: DeployStep, deployment: Deployment, observed: Option<&Observed<'_>>) -> DeployStep {
+    let demotions = demotions(&deployment, step.status).to_json();
     let deployed = deployment.ids(|member| member.touched);
     let current = observed.map(|it| ids_where(it.brokers, |_| true)).unwrap_or_default();
     let mut all = [deployment.ids(|_| true), current].concat();
@@ -292,7 +288,6 @@ fn with_summary(mut step: DeployStep, deployment: Deployment, observed: Option<&
             format!("{}, but not to {}, which joined later or did not run", step.message, named(&left_out));
         step = DeployStep::new(StepStatus::Stopped, message);
     }
-    add_demotions(&mut step, &deployment);
     // A hand-back in progress would name partitions that are about to be helped.
     let mut entries = deployment.reordered.values().flat_map(|it| it.values());
     if deployment.history.is_some() && (step.status.is_final() || entries.all(Reorder::is_settled)) {
@@ -305,6 +300,7 @@ fn with_summary(mut step: DeployStep, deployment: Deployment, observed: Option<&
         unconfirmed: deployment.ids(|member| member.touched && !member.confirmed),
         evidence: deployment.evidence.clone().or(step.evidence),
         is_undoing: deployment.state.is_undoing(),
+        demotions: Some(demotions),
         journal: Some(deployment.into()),
         ..step
     }

@@ -290,7 +290,7 @@ impl Deployment {
             undo.unreadable_since = None;
         }
         // After the first restart, the old build's traffic could not be measured again.
-        if !self.is_begun() {
+        if !self.has_restarted() {
             self.traffic = None;
         }
         for member in &mut self.brokers {

@@ -47,7 +47,7 @@ pub(super) struct Trusts<'d> {
     with_losses: BTreeSet<BrokerId>,
     /// The brokers that have a replica which may not lead. There are few, and usually none.
     limited: Vec<BrokerId>,
-    pub(super) is_cancelled: bool,
+    is_cancelled: bool,
 }
 
 impl<'d> Trusts<'d> {

@@ -8,14 +8,14 @@
 //! abandoned: a contender must itself watch it stay unrenewed.
 
 use alloc::{format, string::String, vec, vec::Vec};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use super::{
     lease_record::{LeaseRecord, PREFIX, State},
     log::{RuleLog, RuleRecord, Stored},
+    mark::Demotions,
 };
 use crate::{
-    cluster::BrokerId,
     error::{Error, ErrorCode},
     value::{ToJson as _, cut},
 };
@@ -51,10 +51,8 @@ pub struct LeaseRequest {
     pub take_over: bool,
     /// Whether to give the lease up.
     pub release: bool,
-    /// The `suspects` of a deployment's latest step, which the records demote.
-    pub suspects: Vec<BrokerId>,
-    /// The `cleared` brokers of that step. The records end a deployment's demotion of them.
-    pub cleared: Vec<BrokerId>,
+    /// The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release.
+    pub demotions: Option<String>,
 }
 
 impl LeaseRequest {
@@ -136,12 +134,10 @@ type Entry<'l> = (Stored<'l>, LeaseRecord);
 /// Returns what a run must do next to take, keep or release the lease of a cluster.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST` if `state` is not that of an earlier step.
+/// Returns `INVALID_REQUEST` if `state` or `demotions` is not that of an earlier step.
 pub fn lease_step(request: &LeaseRequest) -> Result<LeaseStep, Error> {
-    let memory = request.state.as_deref().map(serde_json::from_str).transpose().map_err(|_| {
-        Error::new(ErrorCode::InvalidRequest, "state: expected the state of the previous step")
-            .with_field("state")
-    })?;
+    let memory: Option<Memory> = parsed("state", request.state.as_deref())?;
+    let demotions: Option<Demotions> = parsed("demotions", request.demotions.as_deref())?;
     let mut turn =
         Turn { request, memory: memory.unwrap_or_default(), records: Vec::new(), is_wanted: false };
     let leases = request.log.stored().filter(|it| it.key.starts_with(PREFIX));
@@ -152,10 +148,21 @@ pub fn lease_step(request: &LeaseRequest) -> Result<LeaseStep, Error> {
     };
     let Turn { memory, mut records, is_wanted, .. } = turn;
     // A cancellation does not wait for the lease, so it may have to write these when it ends.
-    if matches!(status, LeaseStatus::Held | LeaseStatus::Released) {
-        records.extend(request.log.suspect_records(&request.suspects, &request.cleared));
+    if let Some(demotions) = demotions
+        && matches!(status, LeaseStatus::Held | LeaseStatus::Released)
+        && let Ok(Some(published)) = request.log.publication()
+    {
+        records.extend(demotions.records(&published));
     }
     Ok(LeaseStep { status, message, records, is_wanted, state: memory.to_json() })
+}
+
+/// Reads a text that an earlier step has returned.
+fn parsed<T: DeserializeOwned>(field: &'static str, text: Option<&str>) -> Result<Option<T>, Error> {
+    text.map(serde_json::from_str).transpose().map_err(|_| {
+        let message = format!("{field}: expected the {field} of the previous step");
+        Error::new(ErrorCode::InvalidRequest, message).with_field(field)
+    })
 }
 
 struct Turn<'r> {

@@ -7,4 +7,5 @@ pub(super) mod layout;
 pub(super) mod lease;
 mod lease_record;
 pub(super) mod log;
+pub(super) mod mark;
 pub(super) mod publication;

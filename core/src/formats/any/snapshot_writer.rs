@@ -128,7 +128,7 @@ fn write(
     let settings = snapshot.settings.if_any();
     let version = if !write_rates.is_empty() {
         5
-    } else if settings.is_some_and(|it| !it.retiring.is_empty() || !it.marks().demoted.is_empty()) {
+    } else if settings.is_some_and(|it| !it.retiring.is_empty() || it.marks().has_demoted()) {
         4
     } else if settings.is_some() || source.is_some() {
         3

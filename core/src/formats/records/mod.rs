@@ -62,7 +62,7 @@ pub(crate) use placed_rows::placed_rows;
 pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
 pub(crate) use plan::{SAVED_PLAN, TOPIC_CONFIGS, plan_from};
-pub(crate) use published::publication_in;
+pub(crate) use published::{publication_in, suspect_in};
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
 pub(super) use rules::shown;
 pub(crate) use rules::{canary_from, canary_rules, exempting, exemptions_from, rule_from};

@@ -4,9 +4,10 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::{fields::ids_in, rules::rules_in};
 use crate::{
+    cluster::BrokerId,
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    state::{PodMembers, Published, RuleSource},
+    state::{PodMembers, Published, RuleSource, Suspect},
     value::{Field, Object, brief},
 };
 
@@ -20,7 +21,7 @@ pub(super) fn published_from(field: &Field<'_>) -> Result<Published, Error> {
         source: object.required("source", "the rule's source")?.choice(&SOURCES)?,
         drained: ids_in(&object, "drained")?,
         demoted: ids_in(&object, "demoted")?,
-        suspects: ids_in(&object, "suspects")?,
+        suspects: object.get("suspects")?.map_or(Ok(Vec::new()), |it| suspects_from(&it))?,
         problem: object.optional_text("problem", "a reason", MAX_NAME_BYTES)?.map(Into::into),
         ..publication_in(&object)?
     })
@@ -40,6 +41,24 @@ pub(crate) fn publication_in(object: &Object<'_>) -> Result<Published, Error> {
 /// Reads a text that is only displayed, and shortens and escapes it.
 fn label_in(object: &Object<'_>, name: &'static str) -> Result<Option<String>, Error> {
     Ok(object.optional_text(name, "a text", MAX_NAME_BYTES)?.map(|text| format!("{}", brief(text))))
+}
+
+fn suspects_from(field: &Field<'_>) -> Result<Vec<Suspect>, Error> {
+    let mut suspects = Vec::new();
+    for item in field.list("suspects", MAX_BROKERS)? {
+        let object = item.object("a suspect", &["broker", "build", "journal"])?;
+        suspects.push(suspect_in(&object, object.id("broker", "a broker id")?)?);
+    }
+    Ok(suspects)
+}
+
+/// Reads `build` and `journal`.
+pub(crate) fn suspect_in(object: &Object<'_>, broker: BrokerId) -> Result<Suspect, Error> {
+    Ok(Suspect {
+        broker,
+        build: object.text("build", "a digest", MAX_NAME_BYTES)?.into(),
+        journal: object.text("journal", "an id", MAX_NAME_BYTES)?.into(),
+    })
 }
 
 fn pods_from(field: &Field<'_>) -> Result<PodMembers, Error> {

@@ -108,6 +108,8 @@ warning_kinds! {
         PodRacksNarrow = "POD_RACKS_NARROW" as UnevenRacks,
         /// A topic that all clients or a shared service depend on gets only one replica.
         SingleReplica = "SINGLE_REPLICA" as ReplicationFactorChange,
+        /// A broker that a held or failed deployment has put in doubt would lead new partitions.
+        SuspectBroker = "SUSPECT_BROKER" as UnavailableBrokersListed,
     }
 }
 

@@ -61,7 +61,7 @@ impl Planner<'_> {
     /// Gives the partitions of demoted brokers another preferred leader. It is an obstacle if one of `required` keeps any.
     pub(super) fn replace_demoted_leaders(&mut self, required: &[BrokerId]) {
         let marks = self.judge.marks();
-        if marks.demoted.is_empty() {
+        if !marks.has_demoted() {
             return;
         }
         for change in &mut self.changes {
@@ -124,7 +124,7 @@ impl Planner<'_> {
     /// Moves demoted followers to the end, so that they are the last to be elected.
     pub(super) fn put_demoted_last(&mut self) {
         let marks = self.judge.marks();
-        if marks.demoted.is_empty() {
+        if !marks.has_demoted() {
             return;
         }
         for change in &mut self.changes {

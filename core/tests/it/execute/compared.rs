@@ -202,7 +202,7 @@ fn a_second_attempt_compares_with_the_build_before_the_first() {
     deployer.finish();
     (deployer.request.cancel, deployer.request.has_undo) = (true, false);
     assert_eq!(deployer.finish().hand_back.unwrap().brokers, [4]);
-    assert_eq!(deployer.suspects, [4].into());
+    assert_eq!(deployer.rule_topic.suspects, [4].into());
     deployer.request.cancel = false;
     assert_eq!(comparison(&deployer.finish()).held, ["log.retention.ms"]);
     assert_eq!((deployer.led_with_new_build.len(), deployer.ran.len()), (0, 2));
@@ -218,7 +218,7 @@ fn a_replica_that_has_lost_records_is_not_elected_until_it_is_rebuilt() {
         assert_eq!((step.status, step.deployed.len()), (StepStatus::Cancelled, 0));
         assert!(comparison(&step).warnings[0].starts_with("broker 4 must not lead t-3, t-4, t-5, because"));
         assert_eq!(deployer.kafka.replicas("t")[3..], [[5, 6, 4], [5, 6, 4], [6, 5, 4]]);
-        assert_eq!(deployer.suspects, [4].into());
+        assert_eq!(deployer.rule_topic.suspects, [4].into());
 
         // A good build does not cure it.
         (deployer.request.cancel, deployer.brokers.new_configs) = (false, &[]);
@@ -228,7 +228,7 @@ fn a_replica_that_has_lost_records_is_not_elected_until_it_is_rebuilt() {
 
         deployer.brokers.logs.clear();
         (deployer.request.cancel, deployer.request.has_undo) = (true, false);
-        assert_eq!((deployer.finish().hand_back, deployer.suspects.first()), (None, None));
+        assert_eq!((deployer.finish().hand_back, deployer.rule_topic.suspects.first()), (None, None));
         assert_eq!(deployer.kafka.replicas("t"), Deployer::new().kafka.replicas("t"));
     }
 }

@@ -11,7 +11,7 @@ use podstripe::{
     state::{Fact, Unknown},
 };
 
-use super::{applications::Applications, brokers::Brokers, simulator::Kafka};
+use super::{applications::Applications, brokers::Brokers, rule_topic::RuleTopic, simulator::Kafka};
 
 /// Drives a deployment. Every command returns at once, and its broker restarts a little later.
 pub(super) struct Deployer {
@@ -52,8 +52,7 @@ pub(super) struct Deployer {
     pub(super) led_with_new_build: BTreeSet<i32>,
     /// A counter for `distort`.
     pub(super) seconds_down: u64,
-    /// The brokers that the rule topic would record as suspects.
-    pub(super) suspects: BTreeSet<i32>,
+    pub(super) rule_topic: RuleTopic,
 }
 
 impl Deployer {
@@ -98,7 +97,7 @@ impl Deployer {
             rejects_reassignments: false,
             led_with_new_build: BTreeSet::new(),
             seconds_down: 0,
-            suspects: BTreeSet::new(),
+            rule_topic: RuleTopic::new(),
         }
     }
 
@@ -117,24 +116,11 @@ impl Deployer {
         self.journal = step.journal.as_ref().map(DeployJournal::to_text).or(self.journal.take());
         (request.first, request.offsets, request.inspections) = (false, Vec::new(), Vec::new());
         request.memory = step.memory.clone().or(request.memory.take());
-        self.record_suspects(&step);
+        self.rule_topic.record(&step);
         if step.status.is_final() {
             self.crash();
         }
         step
-    }
-
-    /// Does what the lease would, and checks that no demotion is missing or left behind.
-    fn record_suspects(&mut self, step: &DeployStep) {
-        assert!(step.suspects.iter().all(|id| !step.cleared.contains(id)), "{step:?}");
-        self.suspects.extend(&step.suspects);
-        self.suspects.retain(|id| !step.cleared.contains(id));
-        if let Some(report) = step.hand_back.as_ref().filter(|_| !step.status.is_final()) {
-            assert!(report.brokers.iter().all(|id| self.suspects.contains(id)), "{step:?}");
-        }
-        if step.status == StepStatus::Done || step.message.ends_with("the deployment was undone") {
-            assert_eq!(Vec::from_iter(self.suspects.clone()), step.suspects, "{step:?}");
-        }
     }
 
     pub(super) fn crash(&mut self) {

@@ -33,7 +33,7 @@ fn is_held(step: &DeployStep) -> bool {
 
 fn assert_restored(deployer: &Deployer) {
     assert_eq!(deployer.kafka.replicas("t"), Deployer::new().kafka.replicas("t"));
-    assert_eq!(deployer.suspects.first(), None);
+    assert_eq!(deployer.rule_topic.suspects.first(), None);
 }
 
 #[test]
@@ -91,35 +91,66 @@ fn a_failure_without_an_undo_hands_back_and_names_what_it_could_not_help() {
     assert_eq!(step.hand_back.unwrap().not_helped, ["t-3", "t-4", "t-5"]);
     let mixed = &deployer.kafka.topics["t"].partitions[6];
     assert_eq!((mixed.leader, mixed.replicas.as_slice()), (Some(1), &[1, 4, 5][..]));
-    assert_eq!(deployer.suspects, [4, 5, 6].into());
+    assert_eq!(deployer.rule_topic.suspects, [4, 5, 6].into());
 
     // Cancelling restores the order, and leaves the election to Kafka.
     deployer.request.cancel = true;
     assert_eq!(deployer.finish().status, StepStatus::Cancelled);
     let mixed = &deployer.kafka.topics["t"].partitions[6];
     assert_eq!((mixed.leader, mixed.replicas.as_slice()), (Some(1), &[4, 5, 1][..]));
-    assert_eq!(deployer.suspects.first(), None);
+    assert_eq!(deployer.rule_topic.suspects.first(), None);
+}
+
+/// Returns a deployer whose build has failed in the soak without an undo, so that the canary brokers are suspects.
+fn failed() -> Deployer {
+    let serves = |id, is_new, _| (if is_new && id == 6 { ProbeOutcome::Error } else { ProbeOutcome::Ok }, 5);
+    let mut deployer = Deployer::probing(serves);
+    deployer.finish();
+    assert_eq!(deployer.rule_topic.suspects, [4, 5, 6].into());
+    deployer
+}
+
+/// Returns a second operator, who has another journal and a good build.
+fn after_a_failure() -> Deployer {
+    let mut deployer = Deployer { rule_topic: failed().rule_topic, ..Deployer::new() };
+    deployer.request.build = "v3".into();
+    deployer
 }
 
 #[test]
 fn a_deployment_with_another_journal_clears_only_the_suspects_that_it_has_restarted() {
-    let serves = |id, is_new, _| (if is_new && id == 6 { ProbeOutcome::Error } else { ProbeOutcome::Ok }, 5);
-    let mut deployer = Deployer::probing(serves);
-    deployer.finish();
-    (deployer.journal, deployer.serves) = (None, |_, _, _| (ProbeOutcome::Ok, 5));
-    (deployer.request.samples, deployer.request.memory) = (Vec::new(), None);
+    let mut deployer = after_a_failure();
     deployer.until(|step| step.deployed == [4, 5]);
-    assert_eq!(deployer.suspects, [5, 6].into());
-    let step = deployer.finish();
-    assert_eq!((step.status, deployer.suspects.first()), (StepStatus::Done, None), "{}", step.message);
+    assert_eq!(deployer.rule_topic.suspects, [5, 6].into());
+    assert_eq!(deployer.finish().status, StepStatus::Done);
 }
 
 #[test]
-fn cancelling_a_finished_deployment_clears_no_suspect_of_a_later_one() {
-    let mut deployer = Deployer::new();
-    assert_eq!(deployer.finish().status, StepStatus::Done);
-    (deployer.suspects, deployer.request.cancel) = ([4].into(), true);
-    assert_eq!((deployer.finish().status, &deployer.suspects), (StepStatus::Cancelled, &[4].into()));
+fn cancelling_with_another_journal_clears_no_suspect() {
+    for (has_finished, has_undo) in [(false, false), (false, true), (true, false)] {
+        let mut deployer = Deployer::new();
+        // It has the same command, but began at another time.
+        deployer.tick();
+        deployer.until(|_| !has_finished);
+        deployer.crash();
+        (deployer.rule_topic, deployer.request.cancel) = (failed().rule_topic, true);
+        deployer.request.has_undo = has_undo;
+        assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+        assert_eq!(deployer.rule_topic.suspects, [4, 5, 6].into());
+    }
+}
+
+#[test]
+fn cancelling_again_clears_the_suspects_if_that_could_not_be_written() {
+    for has_undo in [false, true] {
+        let mut deployer = failed();
+        (deployer.request.cancel, deployer.request.has_undo) = (true, has_undo);
+        for is_down in [true, false] {
+            deployer.rule_topic.is_down = is_down;
+            assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+            assert_eq!(deployer.rule_topic.suspects.is_empty(), !is_down);
+        }
+    }
 }
 
 #[test]

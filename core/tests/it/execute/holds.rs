@@ -1,6 +1,9 @@
 //! Deployments during which an application stops, and how often they are held. `APPLY_RUNS` sets their number.
 
-use podstripe::execute::{ActionKind, DeployStep, ProbeStatus, StepStatus};
+use podstripe::{
+    execute::{ActionKind, DeployStep, ProbeStatus, StepStatus},
+    state::Fact,
+};
 
 use super::{
     applications::{Applications, Stop},
@@ -114,6 +117,22 @@ fn after_a_cancellation_the_next_deployment_ignores_an_application_that_has_ende
     let step = deployer.until(|step| is_held(step) || step.awaits_promotion);
     assert!(step.awaits_promotion, "{step:?}");
     assert!(step.evidence.unwrap().warnings.iter().all(|it| !it.contains("baseline")));
+}
+
+#[test]
+fn a_deployment_that_is_resumed_before_its_first_restart_measures_again() {
+    let mut deployer = cancelled(|_, _| 5);
+    // This driver is killed after its baseline, while unreadable configs keep it from restarting a broker.
+    deployer.request.deadline_seconds = Some(300);
+    deployer.until(|step| step.message.starts_with("measuring"));
+    deployer.distort = |it| it.withhold(Fact::Configs);
+    let step = deployer.until(|step| step.journal.as_ref().unwrap().to_text().contains("podstripeBaseline"));
+    assert_eq!((step.status, deployer.ran.len()), (StepStatus::Waiting, 3));
+    deployer.crash();
+    deployer.distort = |_| {};
+    deployer.writes = |_, _| 0;
+    let step = deployer.until(|step| is_held(step) || step.awaits_promotion);
+    assert!(step.awaits_promotion, "{step:?}");
 }
 
 #[test]

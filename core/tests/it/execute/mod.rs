@@ -20,6 +20,7 @@ mod probed_deploy;
 mod random_runs;
 mod recorded;
 mod recovery;
+mod rule_topic;
 mod run_again;
 mod simulator;
 mod slow_consumers;

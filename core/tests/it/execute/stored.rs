@@ -183,12 +183,12 @@ fn the_journals_of_deploy_are_undone() {
 }
 
 #[test]
-fn journals_of_versions_2_to_5_open_whole() {
+fn journals_of_versions_2_to_6_open_whole() {
     let texts =
-        [2, 3, 4, 5].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
+        [2, 3, 4, 5, 6].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
     for text in &texts {
         assert_eq!(DeployJournal::from_text(text).unwrap().to_text(), text.trim_end());
     }
-    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":6")).unwrap_err();
-    assert_eq!(error.message(), "journal: expected version 5 or older, got 6");
+    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":7")).unwrap_err();
+    assert_eq!(error.message(), "journal: expected version 6 or older, got 7");
 }

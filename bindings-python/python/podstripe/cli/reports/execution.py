@@ -30,7 +30,7 @@ PROGRESS_STEPS = 20
 """The number of lines in which `apply` reports the partitions that are done."""
 INDENT = " " * len("00:00:00  ")
 TONES = {"done": Tone.GOOD, "waiting": Tone.WARNING, "stopped": Tone.BAD, "rejected": Tone.BAD}
-DRIVER_FIELDS = ("memory", "watching", "baseline", "inspecting")
+DRIVER_FIELDS = ("memory", "watching", "baseline", "inspecting", "demotions")
 
 
 class Log(Generic[Step]):

@@ -71,7 +71,7 @@ def deploy(
     A restarted broker leads only after its configs and replicas have been compared with those before the restart. A
     change that endangers data holds the deployment, unless `accept_changes` names it. A hold or a failure moves the
     suspect brokers to the end of their replica lists, and the order is restored when they are cleared. Until then,
-    the rule topic records them as demoted, so that other plans do not let them lead.
+    the rule topic records them, so that other plans do not let them lead.
 
     The state is kept in the file `journal`, and a call with the same file resumes the deployment. `confirm` is asked
     before the first restart and after the soak. Without it, the deployment ends after the soak unless `promote=True`.
@@ -209,8 +209,8 @@ class _Driver:
                 step = self.decide(first=is_first)
                 continue
             self.journal.store(step.journal)
-            if step.journal is not None:
-                self.lease.demote(self.view.cluster, step)
+            if step.demotions is not None:
+                self.lease.demote(self.view.cluster, step.demotions)
             is_first = False
             if step.status not in ACTIVE:
                 self.commands.stop()

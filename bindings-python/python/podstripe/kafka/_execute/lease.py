@@ -9,7 +9,6 @@ import socket
 import time
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from threading import Event, Lock, Thread
 from typing import TYPE_CHECKING
@@ -24,7 +23,7 @@ from .cluster import Cluster
 from .error import LeaseError
 
 if TYPE_CHECKING:
-    from ... import DeployStep, Finding, LeaseStep, RuleRecord
+    from ... import Finding, LeaseStep, RuleRecord
 
 POLL_SECONDS = 0.5
 RENEW_SECONDS = 2
@@ -50,14 +49,6 @@ def identity() -> tuple[str, str]:
 def is_overruled(findings: Iterable[Finding]) -> bool:
     """Returns whether the cluster's rule rejects a run, so that it need not ask for the lease."""
     return any(it.severity == "error" and it.code in ("RULE_CONFLICT", "RULE_UNKNOWN") for it in findings)
-
-
-@dataclass(frozen=True)
-class _Demotions:
-    """The `suspects` and `cleared` brokers of a deployment's step."""
-
-    suspects: tuple[int, ...] = ()
-    cleared: tuple[int, ...] = ()
 
 
 class Lease:
@@ -93,7 +84,8 @@ class Lease:
         self._loss: str | None = None
         self._failing_since: float | None = None
         self._cluster: Cluster | None = None
-        self._demotions = self._recorded = _Demotions()
+        self._demotions: str | None = None
+        self._recorded: str | None = None
         self.is_wanted = False
         """Whether another run waits for this one to give way."""
 
@@ -127,9 +119,9 @@ class Lease:
         """Tells other runs what this one does."""
         self._what = f"{self._command} ({task})"
 
-    def demote(self, cluster: Cluster | None, step: DeployStep) -> None:
-        """Records a deployment's suspects with the next renewal or the release, so that the run need not wait for it."""
-        self._cluster, self._demotions = cluster, _Demotions(tuple(step.suspects), tuple(step.cleared))
+    def demote(self, cluster: Cluster | None, demotions: str) -> None:
+        """Records a deployment's suspects with the next renewal or the release, so that the run need not wait."""
+        self._cluster, self._demotions = cluster, demotions
 
     @property
     def is_lost(self) -> bool:
@@ -179,10 +171,11 @@ class Lease:
         try:
             within(RELEASE_SECONDS if is_recorded else RECORD_SECONDS, self._settle)
         except (*FAILURES, RuntimeError) as error:
-            if self._demotions.suspects != self._recorded.suspects:
+            # A run that goes on without the lease has said so already.
+            if not is_recorded and not self._is_optional:
                 self._warn(
-                    f"cannot record in topic {TOPIC} which brokers must not lead: {cause_of(error)}; "
-                    "other plans will not know that until you run deploy again"
+                    f"cannot update the suspect brokers in topic {TOPIC}: {cause_of(error)}; "
+                    "later, check with audit that it names the right ones"
                 )
 
     def _bind_for_repair(self, cluster: Cluster) -> bool:
@@ -258,8 +251,7 @@ class Lease:
                     gives_way=self._gives_way,
                     take_over=self._take_over,
                     release=self._closed.is_set(),
-                    suspects=demotions.suspects,
-                    cleared=demotions.cleared,
+                    demotions=demotions,
                 )
                 self._state, self.is_wanted = step.state, step.is_wanted
                 if step.status == "lost":

@@ -36,6 +36,7 @@ CONSENT = {
     ),
     "RULE_CONFLICT": "--ignore-cluster-rule to use your own settings; or remove them, or publish them",
     "RUN_UNFINISHED": "--cancel to end it",
+    "SUSPECT_BROKER": "--retry if the fault is gone",
 }
 """The option that lifts each error."""
 
