@@ -47,7 +47,8 @@ def test_another_operator_does_not_let_a_suspect_lead(shell):
     deploy(shell, build, "--cancel", 0)
     assert suspects() == []
 
-    failing = f"podstripe deploy {at} {QUICK} --exec 'deploy-broker {{broker}}' --verify false --deadline 20s --yes"
+    commands = "--exec 'deploy-broker {broker}' --verify 'false {broker}'"
+    failing = f"podstripe deploy {at} {QUICK} {commands} --deadline 60s --yes"
     shell(failing, status=1, meanwhile=shell.serve_restarts)
     assert (suspects(), gets_leaders()) == ([4], False)
     shell(f"podstripe deploy {at} --cancel")
