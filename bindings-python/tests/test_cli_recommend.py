@@ -103,6 +103,10 @@ def test_it_changes_no_existing_setting():
     code, _, err = podstripe("recommend", *SOURCE, "--write")
     assert code == 2 and "has another value for canary-interval; the choice needs canary-interval = " in err
     assert Path("podstripe.toml").read_text() == own and not Path("pods.json").exists()
+    # Changing the line instead would renumber the choices, and the error could then ask for yet another interval.
+    assert "Remove that line, and look at the choices again" in err
+    Path("podstripe.toml").write_text("balance = true\n")
+    assert podstripe("recommend", *SOURCE, "--write")[0] == 0
 
 
 def test_it_does_not_write_through_a_dangling_link():
