@@ -121,3 +121,16 @@ def test_results_of_version_0_5_open_whole():
     assert [it["replicas"] for it in dataclasses.asdict(stored["audit"])["load"]] == [
         it["replicas"] for it in audit["load"]
     ]
+
+
+def test_results_of_version_0_6_open_whole():
+    stored = unpickled("stored-c8d77444/results.pickle")
+    assignment = (COMPAT / "stored-c8d77444/placement.txt").read_text().strip()
+    assert stored["placement"].to_replica_assignment() == assignment
+    assert stored["topics"] == stored["cluster"].topics
+    for name in ("audit", "plan", "radius"):
+        # `asdict` reads every field at every depth.
+        fields, text = dataclasses.asdict(stored[name]), json.loads(stored[name].to_json())
+        assert len(fields) >= len(text) and fields.get("verdict") == text.get("verdict")
+    moves = json.loads(stored["plan"].to_json())["moves"]
+    assert [list(it.after) for it in stored["plan"].moves] == [it["after"] for it in moves] != []

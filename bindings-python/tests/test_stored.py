@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from test_cli import podstripe
 
-from podstripe import _native, apply_step, lease_step, load
+from podstripe import Topic, _native, apply_step, lease_step, load
 
 
 @pytest.fixture(autouse=True)
@@ -140,3 +140,21 @@ def test_the_files_of_a_drained_cluster_are_read_whole(root, tmp_path, monkeypat
     assert settings()["--cluster-id"] == stored("cluster.json")["clusterId"]
     for name in ("creation.json", "drain.json"):
         assert json.loads(cluster.save_plan(Path(name))) == stored(name)
+
+
+@pytest.fixture
+def with_marked_brokers(root, tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-c8d77444", tmp_path / "marked"))
+
+
+@pytest.mark.parametrize("name", ["cluster.json", "marked.json"])
+def test_a_snapshot_with_suspect_retiring_or_demoted_brokers_is_read_whole(with_marked_brokers, name):
+    assert json.loads(load(Path(name)).to_json()) == stored(name)
+
+
+def test_the_records_of_a_stored_cluster_keep_its_brokers_out_of_service(with_marked_brokers):
+    marked = load(Path("marked.json"))
+    placed = marked.place(Topic("new", 12, 3), balance=True, seed=1).topics["new"]
+    assert {id for replicas in placed.replicas for id in replicas} == {1, 4, 5, 6}
+    assert all(replicas[0] != 1 for replicas in placed.replicas)
+    assert [it.brokers for it in load(Path("cluster.json")).audit().findings if it.code == "SUSPECT_BROKER"] == [(4,)]

@@ -12,6 +12,8 @@ import scripts
 import surfaces
 
 RECORDS = Path(__file__).parents[2] / "tests/compat/releases"
+ORDER = RECORDS.with_suffix(".txt")
+"""Lists the releases, oldest first."""
 READERS = (surfaces.rust, surfaces.python, surfaces.command, surfaces.typescript, surfaces.results, scripts.scripts)
 
 
@@ -44,6 +46,8 @@ def record(release: Path) -> None:
         items = surfaces.collect(read(Path.cwd()))
         lines = ",\n".join(f"{json.dumps(item)}: {json.dumps(facts)}" for item, facts in items.items())
         (release / f"{read.__name__}.json").write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
+    with ORDER.open("a", encoding="utf-8") as order:
+        print(release.name, file=order)
 
 
 def check() -> bool:
@@ -62,7 +66,7 @@ def check() -> bool:
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--record", metavar="RELEASE", help="save the current interfaces as a new release")
+    parser.add_argument("--record", metavar="RELEASE", help="save the current interfaces under a commit or tag")
     if name := parser.parse_args().record:
         record(RECORDS / name)
     elif not check():

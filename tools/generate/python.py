@@ -27,14 +27,15 @@ OF_PLACEMENT = (
     "ExistingTopic",
     "TopicDifference",
 )
-# A class keeps the arguments of the oldest of these releases that has it.
+RELEASES = (ROOT / "tests/compat/releases.txt").read_text(encoding="utf-8").split()
+# A class keeps the arguments of the oldest release that has it.
 RELEASED: dict[str, list[str]] = {
     name: facts
-    for release in ("2de1e685", "14222c16", "282523e7", "17026986", "900cf7f")
+    for release in reversed(RELEASES)
     for name, facts in json.loads((ROOT / f"tests/compat/releases/{release}/python.json").read_bytes()).items()
 }
 # The newest release has the positions of the arguments that were added since.
-NEWEST: dict[str, list[str]] = json.loads((ROOT / "tests/compat/releases/2de1e685/python.json").read_bytes())
+NEWEST: dict[str, list[str]] = json.loads((ROOT / f"tests/compat/releases/{RELEASES[-1]}/python.json").read_bytes())
 # The fields that identify a row, if they are its first.
 KEYS = ("name", "id", "code", "topic", "partition", "broker", "pod", "group", "what", "broker_set_id")
 SCALARS = {"integer": "int", "string": "str", "boolean": "bool", "null": "None"}

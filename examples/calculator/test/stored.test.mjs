@@ -127,6 +127,29 @@ test("a sample fits a link, and the stored links of version 6 open the same clus
   }
 });
 
+const ofTask = (name) => readFileSync(inRepository(`tests/compat/stored-c8d77444/calculator-${name}`));
+
+for (const [kind, fragment] of Object.entries(JSON.parse(ofTask("links.json")))) {
+  test(`the stored link, file and plan of a task open whole: ${kind}`, async () => {
+    const exported = String(ofTask(`${kind}.json`));
+    const creates = kind === "create" || kind === "grow";
+    const [linked, dropped] = [await site.page(fragment), await site.page()];
+    await drop(dropped.page, { "podstripe.json": exported });
+    for (const { page, faults, close } of [linked, dropped]) {
+      await button(page, creates ? "Download plan.json" : "Download podstripe-plan.zip").waitFor();
+      assert.deepEqual((await stateOf(page)).cluster, JSON.parse(exported).cluster);
+      assert.deepEqual(faults, []);
+      await close();
+    }
+
+    const { sample } = await source("my-cluster/sample");
+    const cluster = load(sample({ brokers: 18, topics: 24 }, false));
+    const plan = strFromU8(creates ? ofTask(`${kind}-plan.json`) : unzipSync(ofTask(`${kind}-plan.zip`))["plan.json"]);
+    assert.equal(cluster.validate(plan).counts.error, 0);
+    assert.deepEqual(JSON.parse(cluster.savePlan(plan)), JSON.parse(plan));
+  });
+}
+
 const withRule = (name) => readFileSync(inRepository(`tests/compat/stored-282523e7/${name}`));
 
 test("a stored link and export of a recommended pod open whole", async () => {

@@ -17,12 +17,13 @@ use crate::support::files;
 
 const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 
-/// The folders of `tests/compat` with journals of versions 1 to 5.
+/// The folders of `tests/compat` with journals of versions 1 to 6.
 const V1: &str = "stored-d68981f1";
 const V2: &str = "stored-17026986";
 const V3: &str = "stored-282523e7";
 const V4: &str = "stored-14222c16";
 const V5: &str = "stored-2de1e685";
+const V6: &str = "stored-c8d77444";
 
 fn stored(folder: &str, name: &str) -> String {
     files::read(&format!("tests/compat/{folder}/{name}")).trim_end().into()
@@ -82,9 +83,11 @@ fn the_journal_of_apply_opens_whole_and_resumes() {
 }
 
 #[test]
-fn the_journal_of_enforce_opens_whole() {
-    let text = stored(V2, "enforce.journal");
-    assert_eq!(ApplyJournal::from_text(&text).unwrap().to_text(), text);
+fn the_journals_of_enforce_a_drain_and_a_demotion_open_whole() {
+    for (folder, name) in [(V2, "enforce.journal"), (V6, "drain.journal"), (V6, "demote.journal")] {
+        let text = stored(folder, name);
+        assert_eq!(ApplyJournal::from_text(&text).unwrap().to_text(), text);
+    }
 }
 
 #[test]
@@ -100,6 +103,11 @@ fn the_files_of_a_cluster_with_a_published_rule_open_whole() {
         (V4, "creation.json"),
         (V5, "creation.json"),
         (V5, "drain.json"),
+        (V6, "demote.json"),
+        (V6, "demote.rollback.json"),
+        (V6, "drain.json"),
+        (V6, "drain.rollback.json"),
+        (V6, "fill.json"),
     ] {
         let plan = stored(folder, name);
         let request = Value::from_json("", &json!({"plan": plan}).to_string()).unwrap();
@@ -112,6 +120,7 @@ fn resuming(folder: &str, name: &str) -> Deployer {
     let text = stored(folder, name);
     assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text);
     let now = match folder {
+        V6 => 1_799_086_000,
         V5 => 1_798_840_000,
         V4 => 1_798_700_000,
         V3 => 1_798_600_000,
@@ -172,6 +181,7 @@ fn the_journals_of_deploy_are_undone() {
         (V4, "deploy-held.journal", &[4]),
         (V5, "deploy-held.journal", &[4]),
         (V5, "deploy-handed-back.journal", &[4]),
+        (V6, "deploy-held.journal", &[4]),
     ] {
         let mut deployer = resuming(folder, name);
         (deployer.request.cancel, deployer.request.has_undo) = (true, true);
