@@ -1,7 +1,7 @@
 //! Gives brokers, typically new ones, their share of the replicas.
 //!
-//! Takers in a new rack first get a replica of each partition that could use it. Then, while some broker has at least two
-//! replicas more than the emptiest taker, one of them moves there. No plan reaches even counts with fewer moves:
+//! A rack whose brokers are all takers first gets a replica of each partition that could use it. Then, while some broker has
+//! at least two replicas more than the emptiest taker, one of them moves there. No plan reaches even counts with fewer moves:
 //!
 //! ```text
 //! 7 6 0 0  fill 3 and 4  ->  4 3 3 3   6 moves
@@ -210,11 +210,11 @@ fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
     (board.moved.iter().map(ReplicaSet::len).sum(), partitions)
 }
 
-/// Spreads partitions over the racks in which only takers hold replicas. In any other rack, the takers would get more than
-/// their neighbours.
+/// Spreads partitions over the racks that have only takers. In any other rack, the takers would also get the share of their
+/// neighbours, even if those are still empty.
 fn widen_into_new_racks(board: &mut Board) {
     let takers: BTreeSet<Index> = board.takers.iter().flatten().copied().collect();
-    let others = board.nodes.iter().zip(0..).filter(|(node, at)| node.replicas > 0 && !takers.contains(at));
+    let others = board.nodes.iter().zip(0..).filter(|(_, at)| !takers.contains(at));
     let used: BTreeSet<(Index, u32)> = others.map(|(node, _)| (node.pod, node.rack)).collect();
     let is_new: Vec<bool> = board.nodes.iter().map(|node| !used.contains(&(node.pod, node.rack))).collect();
     widen(board, &|taker| is_new.at(taker));
