@@ -6,6 +6,8 @@ import pytest
 from test_balance import brokers_in, snapshot
 from test_cli import podstripe
 
+from podstripe import load, topics_in
+
 TOPIC = ("--topic", "t", "--partitions", 1, "--replication-factor", 3)
 
 
@@ -36,6 +38,27 @@ def test_a_folder_of_files_is_planned_with_defaults(place, folder, tmp_path):
     assert json.loads((tmp_path / "plan.json").read_text())["topicConfigs"] == {"new": {"retention.ms": "5"}}
     assert "cannot hold the topics' configs" in place(*options, "--reassignment-json").err
     assert "the files change 2" in place(*options, "--replica-assignment").err
+
+
+@pytest.mark.parametrize("pattern", ["catalog.yaml", "docs", "docs/catalog.yaml", "cat*.yaml", "topics/docs/"])
+def test_a_file_that_only_a_person_can_judge_is_ignored_by_name(place, folder, pattern):
+    (folder / "docs").mkdir()
+    (folder / "docs/catalog.yaml").write_text("- {name: payments, tier: gold}\n")
+    options = ("--topics-file", folder, "--partitions", 2, "--replication-factor", 3, "--json")
+    for others in ((), ("--ignore-file", "log.yaml"), ("--ignore-file", ""), ("--ignore-file", "topics")):
+        ended = place(*options, *others)
+        assert ended.code == 2 and "ignore the file (--ignore-file)" in ended.err
+    placed = json.loads(place(*options, "--ignore-file", pattern).out)
+    assert [it["name"] for it in placed["topics"]] == ["orders", "new"]
+    assert any("docs/catalog.yaml" in it["message"] for it in placed["notes"])
+
+
+def test_an_ignored_file_is_not_read_and_may_be_part_of_a_kustomization(folder):
+    (folder / "dump.json").write_bytes(b"\xff\x00")
+    (folder / "kustomization.yaml").write_text("resources: [orders.yaml, team/new.json, dump.json]\n")
+    topics = topics_in(folder, ignore="dump.json")
+    placed = load("1,2,3").place(topics, default_partitions=1, default_replication_factor=1)
+    assert list(placed.topics) == ["orders", "new"]
 
 
 def test_errors_name_the_file_or_the_option(place, folder):

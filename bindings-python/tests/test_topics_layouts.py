@@ -172,9 +172,8 @@ def test_an_empty_config_is_named_and_a_count_may_have_a_point():
 def test_a_mere_name_is_a_topic_only_if_its_file_was_chosen_or_says_so(text):
     for topics in (text + "\n", folder(topics_yaml=text)):
         assert list(declared(topics, default_partitions=1, default_replication_factor=1)) == ["a"]
-    for name in ("other_yaml", "teams_yaml"):
-        with pytest.raises(PlacementError, match="unclear whether this declares topics"):
-            declared(folder(events_yaml=EVENTS, **{name: text}))
+    with pytest.raises(PlacementError, match="unclear whether this declares topics"):
+        declared(folder(events_yaml=EVENTS, other_yaml=text))
 
 
 def test_a_topic_whose_name_begins_like_a_version_field_is_read():
@@ -262,9 +261,18 @@ def test_a_field_that_only_resembles_a_setting_gets_a_note(field):
     ("files", "cause"),
     [
         ({"users_yaml": "- {name: logins, replicas: 3}"}, "unclear whether"),
-        ({"users_yaml": "- {name: logins, email: a@example.com}"}, "unclear whether"),
+        ({"users_yaml": "- {name: logins, owner: ops}"}, "unclear whether"),
+        ({"users_yaml": "- {name: user-created, email: a@example.com}"}, "unclear whether"),
+        ({"users_yaml": "- logins"}, "unclear whether"),
+        ({"services_yaml": "- {name: billing-events, sla: gold}"}, "unclear whether"),
+        ({"teams_yaml": "- {name: payments, owner: ops}\n- {name: team.members.v1}"}, "unclear whether"),
+        ({"teams_yaml": "- team-events"}, "unclear whether"),
+        ({"teams_yaml": "- {topic: billing, owner: ops}"}, "unclear whether"),
+        ({"teams_yaml": "- {name: payments, topics: [events, billing]}"}, r"topics\[1\]: it is unclear whether"),
+        ({"teams_yaml": "billing: {replicas: 1}"}, "unclear whether"),
+        ({"teams_yaml": "site: x\ntopics: [billing]"}, "unclear whether"),
+        ({"quotas_yaml": "- {name: billing, partitons: 3}"}, "did you mean partitions"),
         ({"users__logins_yaml": "{name: logins, email: a@example.com}"}, "unclear whether"),
-        ({"team_yaml": "{name: checkout-team, owner: ops, email: a@example.com}"}, "unclear whether"),
         ({"topic-owners_yaml": "- {name: payments-team, slack: payments}"}, "unclear whether"),
         ({"t_yaml": "topics: [{name: a}]\ncompacted_topics: [b]"}, "list all topics under topics"),
         ({"t_yaml": "- {name: billing, version: 2}"}, "unclear whether"),
@@ -290,6 +298,9 @@ def test_a_topic_is_neither_skipped_nor_created_on_a_guess(files, cause):
         ("t_yaml", "name: a\nacls: [{user: billing, role: read}]"),
         ("t_yaml", "- {name: a, permissions: {billing: read}, contact: ops}"),
         ("services_yaml", "- name: a"),
+        ("services_yaml", "- {name: a, email: a@example.com}"),
+        ("consumer_yaml", "- name: a"),
+        ("teams_yaml", "- {name: a, replicationFactor: 3}"),
         ("a_yaml", "{name: a, version: 1.0.0, sla: gold}"),
         ("t_yaml", "- {name: a, replicas: 3, geoReplication: true}"),
     ],
@@ -312,6 +323,33 @@ def test_a_topic_without_counts_is_read_from_a_folder(name, text):
 )
 def test_another_thing_with_a_name_is_skipped(files):
     assert list(declared(folder(events_yaml=EVENTS, **files))) == ["events"]
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("teams.yaml", "- {name: payments, owner: finance}"),
+        ("teams.yaml", "- payments\n- search"),
+        ("teams.yaml", "payments: {owner: finance}\nsearch:"),
+        ("teams.yaml", "- {name: payments, topics: [events]}"),
+        ("team.yaml", "{name: checkout-team, owner: ops, email: a@example.com}"),
+        ("quotas.yaml", "- {name: billing, producer_byte_rate: 1000}"),
+        ("client-quotas.json", '[{"name": "com.example.billing", "consumer_byte_rate": 1000}]'),
+        ("clusters.yaml", "- {name: prod, bootstrap: 'kafka:9092'}"),
+        ("cluster.yaml", "{name: prod, bootstrap: 'kafka:9092'}"),
+        ("users.yaml", "- {name: shop, email: shop@example.com}"),
+        ("groups.yaml", "- billing"),
+        ("consumers.yaml", "- {name: billing, topics: [payments]}"),
+        ("consumers.yaml", "- {name: order-events-reader, group: billing}"),
+        ("connectors.yaml", "- {name: sink, topics: orders}"),
+        ("schemas.yaml", "- {name: orders-value, compatibility: BACKWARD}"),
+        ("services.yaml", "- {name: shop, port: 8080}"),
+    ],
+)
+def test_a_file_that_is_named_after_other_things_is_skipped_with_a_note(name, text):
+    files = [*folder(events_yaml=EVENTS), {"path_in_folder": f"topics/{name}", "text": text}]
+    assert list(declared(files)) == ["events"]
+    assert f"have no topics: topics/{name}" in notes(files)
 
 
 USER = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata: {name: app}"

@@ -66,6 +66,7 @@ OTHER_NAMES = {
     "_clients": ["TopicPartition"],
     "_cluster": ["Cluster"],
     "_columns": ["to_columns"],
+    "_folders": ["topics_in"],
     "_native": ["Placement", "Replicas", "TopicPlacement"],
     "_partitioner": ["Partitioner", "partitioner"],
     "_place": ["place_json", "place_request"],

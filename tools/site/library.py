@@ -30,7 +30,7 @@ PARTS = {
 }
 # The names of the first part, whichever module they come from.
 MAIN_NAMES = (
-    *("load", "Cluster", "place", "records", "to_columns"),
+    *("load", "Cluster", "place", "records", "to_columns", "topics_in"),
     *("Broker", "Topic", "Canary", "Exemptions", "Rule"),
     *("Placement", "Recommendation", "RecommendedChoice", "Audit", "BlastRadius", "Reassigned", "Validation"),
     *("Finding", "Note", "Share", "PlacementError"),

@@ -18,7 +18,7 @@ The other names, by purpose:
 
     inputs             Broker, Topic, Canary, Rule, Exemptions, Group
     data frames        to_columns, records
-    files              parse, convert, merge, read_brokers, read_metadata
+    files              parse, convert, merge, read_brokers, read_metadata, topics_in
     canary clients     partitioner, partition_for, key_growth, assign_partitions
     hashes and copies  topic_hash, group_hash, follower_start, copy_time
     your own driver    apply_step, deploy_step, probe_step, probe_verdict, lease_step

@@ -70,6 +70,7 @@ from ._errors import (
     UnexpectedFormatError as UnexpectedFormatError,
     UnknownTopicOrPartitionError as UnknownTopicOrPartitionError,
 )
+from ._folders import topics_in as topics_in
 from ._native import Placement as Placement, Replicas as Replicas, TopicPlacement as TopicPlacement
 from ._partitioner import (
     Partitioner as Partitioner,

@@ -281,5 +281,6 @@ HOMES = {
     "to_columns": "_columns",
     "topic_hash": "_replication",
     "topic_hashes": "_calls",
+    "topics_in": "_folders",
     "validate": "_calls",
 }

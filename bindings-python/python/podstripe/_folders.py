@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from errno import ENOENT
 from os import PathLike, fsdecode
 from pathlib import Path
@@ -21,19 +21,46 @@ class Found(NamedTuple):
 
     path: Path
     is_read: bool
+    is_ignored: bool = False
 
 
-def files_in(folder: Path) -> list[Found]:
-    """Returns everything below a folder. Only the YAML and JSON files that are not hidden are to be read."""
+def files_in(folder: Path, ignore: Iterable[str] = ()) -> list[Found]:
+    """Returns everything below a folder. Only the YAML and JSON files that are not hidden or ignored are to be read."""
     found = list(_walk(folder, {folder.resolve()}))
     if not any(it.is_read for it in found):
         raise FileNotFoundError(ENOENT, "this folder has no YAML or JSON file", str(folder))
-    return found
+    # An empty pattern, as from an unset variable, matches nothing.
+    patterns = [pattern for pattern in ignore if Path(pattern).parts]
+    return [Found(it.path, False, True) if _matches(it.path, folder, patterns) else it for it in found]
 
 
-def in_folder(path: Path, text: str | None) -> dict[str, str | None]:
+def _matches(path: Path, folder: Path, patterns: list[str]) -> bool:
+    """Returns whether a pattern matches the end of a file's path, or that of a subfolder which holds it."""
+    candidates = [path, *(parent for parent in path.parents if folder in parent.parents)]
+    return any(candidate.absolute().match(pattern) for candidate in candidates for pattern in patterns)
+
+
+def topics_in(folder: str | PathLike[str], *, ignore: str | Iterable[str] = ()) -> list[Any]:
+    """Reads a folder of topics files for `place` or `explain`, without the files that you know to have no topics.
+
+    To read a whole folder, pass its `Path` to those calls instead.
+
+    Args:
+        folder: The folder, whose subfolders are read too.
+        ignore: Names of files or subfolders, such as `catalog.yaml`, `docs` or `*.schema.json`. Each is compared
+            with the end of a path. A note of the result lists the ignored files.
+
+    Raises:
+        OSError: If the folder cannot be read, or has no YAML or JSON file.
+    """
+    found = files_in(Path(fsdecode(folder)), [ignore] if isinstance(ignore, str) else ignore)
+    return [in_folder(it, text_of(it.path) if it.is_read else None) for it in found]
+
+
+def in_folder(file: Found, text: str | None) -> dict[str, str | None]:
     """Returns a file of a folder as the core takes it. One without a text is reported as skipped."""
-    return {"path_in_folder": encodable(path.as_posix()), "text": text}
+    # An ignored file counts as empty, so that a kustomization may include it.
+    return {"path_in_folder": encodable(file.path.as_posix()), "text": "" if file.is_ignored else text}
 
 
 def topics_of(topics: Any) -> Any:
@@ -48,8 +75,8 @@ def topics_of(topics: Any) -> Any:
     for item in topics:
         if not isinstance(item, PathLike):
             items.append(item)
-        elif (folder := Path(fsdecode(item))).is_dir():
-            items += (in_folder(path, text_of(path) if is_read else None) for path, is_read in files_in(folder))
+        elif Path(fsdecode(item)).is_dir():
+            items += topics_in(item)
         else:
             items.append(text_of(item))
     return items

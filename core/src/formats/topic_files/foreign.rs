@@ -1,7 +1,8 @@
 //! Tells topics from the other named things that a folder may hold, such as charts, workflows and users.
 //!
-//! There are three answers. A thing is skipped only if its fields show that it is something else, and is read only if
-//! something shows that it is a topic. Anything between is an error, because either guess could pass unnoticed.
+//! There are three answers. A thing is read only if something shows that it is a topic. It is skipped if its fields show that
+//! it is something else, or if its file is named like `teams.yaml` and nothing suggests a topic. Anything between is an
+//! error, because either guess could pass unnoticed.
 
 use super::{
     layout::{Origin, has, has_topic_field},
@@ -14,6 +15,13 @@ use crate::{
 
 /// The names of the files and folders that usually list other things.
 const OTHER_LISTS: &str = "users acls teams owners schemas connectors consumers groups quotas clusters";
+/// The names of the files that hold other things as often as the topics of a business domain.
+const DOMAINS: &str = "user users services connector consumer quota cluster";
+/// The names of the files whose items only use the topics that they list.
+const CLIENTS: &str = "acl acls connector connectors consumer consumers groups quota quotas";
+/// The words that are common in the names of topics, and rare in those of other things.
+const TOPIC_WORDS: &str =
+    "topic topics event events command commands changelog dlq dlt retry created updated changed deleted";
 /// The fields that no topic has: those of charts, containers, playbooks, accounts, ACLs, connectors and npm packages.
 const OTHER_FIELDS: &str =
     "apiversion image hosts password patterntype connectorclass devdependencies lockfileversion";
@@ -42,6 +50,14 @@ fn has_other_shape(key: &str, value: &Value) -> bool {
     }
 }
 
+/// Returns whether a name reads like a topic's, as `user-created` and `billing.invoices.v1` do.
+fn sounds_like_topic(name: &str) -> bool {
+    // An email address or a principal cannot name a topic.
+    let is_legal = name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it));
+    is_legal
+        && (name.contains('.') || words(name).split_whitespace().any(|word| is_one_of(word, TOPIC_WORDS)))
+}
+
 impl Origin<'_> {
     pub(super) fn file(&self) -> &str {
         self.path.and_then(|path| path.rsplit('/').next()).unwrap_or_default()
@@ -62,9 +78,51 @@ impl Origin<'_> {
 
     /// Returns whether the name of the file suggests that it lists other things, as `topic-owners.yaml` does.
     pub(super) fn lists_others(self) -> bool {
-        let ends_in_list =
-            words(self.stem()).split_whitespace().next_back().is_some_and(|it| is_one_of(it, OTHER_LISTS));
-        ends_in_list || is_one_of(self.stem(), "user acl team owner")
+        self.ends_in(OTHER_LISTS) || is_one_of(self.stem(), "user acl team owner")
+    }
+
+    /// Returns whether the name of the file suggests that it lists the clients of topics.
+    pub(super) fn lists_clients(self) -> bool {
+        self.ends_in(CLIENTS)
+    }
+
+    fn ends_in(self, names: &str) -> bool {
+        words(self.stem()).split_whitespace().next_back().is_some_and(|word| is_one_of(word, names))
+    }
+
+    /// Returns whether the name of the file says that a thing is no topic, and nothing in the thing says otherwise.
+    ///
+    /// `name` is the thing's key in a map, if it has one.
+    fn is_listed_thing(self, name: Option<&str>, thing: &Value) -> bool {
+        let name =
+            if let Value::Text(text) = thing { Some(text.as_str()) } else { thing.text_at("name").or(name) };
+        let has_setting =
+            has_topic_field(thing) || has(thing, Meaning::Factor) || has(thing, Meaning::ExpectedBytes);
+        let is_about_topic = thing.at("topic").is_some() && !self.lists_clients();
+        if has_setting || is_about_topic || name == Some(self.stem()) {
+            return false;
+        }
+        let is_domain = self.ends_in(DOMAINS);
+        let has_own_field =
+            has(thing, Meaning::Unknown) || self.lists_others() && has_any(thing, SHARED_FIELDS);
+        if name.is_some_and(sounds_like_topic) {
+            // A consumer or a schema is often named after its topic.
+            has_own_field && !is_domain
+        } else {
+            has_own_field || !is_domain
+        }
+    }
+
+    /// Returns whether the name of the file shows that a value is another thing, or a map of other things by name.
+    fn is_foreign_by_name(self, value: &Value) -> bool {
+        let may_list_others = self.lists_others() || is_one_of(self.stem(), DOMAINS);
+        if !may_list_others || mentions(self.file(), "topic") {
+            return false;
+        }
+        if matches!(value, Value::Text(_)) || has(value, Meaning::Name) {
+            return self.is_listed_thing(None, value);
+        }
+        value.entries().iter().all(|(name, thing)| self.is_listed_thing(Some(name), thing))
     }
 
     /// Returns whether something that has a name is certainly not a topic.
@@ -76,6 +134,7 @@ impl Origin<'_> {
             || value.at("config").is_some_and(|config| has_any(config, "connectorclass"))
             || value.entries().iter().any(|(key, inner)| has_other_shape(key, inner))
             || is_in_list && has_any(value, FIELDS_OF_LISTS)
+            || self.is_foreign_by_name(value)
     }
 
     /// Returns whether something is certainly a topic, or a map of topics.
@@ -98,11 +157,15 @@ impl Origin<'_> {
         if is_chosen || items.iter().any(|item| self.is_certain(item.value())) {
             return Ok(());
         }
-        let Some(first) = items.first() else { return Ok(()) };
-        let what = format_args!(
-            "it is unclear whether this declares topics; if it does, give partitions or end the file's name with \"topics\", and \
-             otherwise move the file out of the folder"
-        );
-        Err(first.error(ErrorCode::InvalidRequest, what).with_value(&"a name"))
+        items.first().map_or(Ok(()), |first| Err(unclear(first)))
     }
+}
+
+/// Returns the error for a part of a file about which only a person can decide.
+pub(super) fn unclear(field: &Field<'_>) -> Error {
+    let what = format_args!(
+        "it is unclear whether this declares topics; if it does, give partitions or end the file's name with \"topics\", and \
+         otherwise ignore the file (--ignore-file) or move it out of the folder"
+    );
+    field.error(ErrorCode::InvalidRequest, what).with_value(&"a name")
 }

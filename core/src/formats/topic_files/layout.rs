@@ -24,6 +24,8 @@ pub(super) enum Layout<'a> {
     Keyed(Field<'a>),
     /// The topics of a plain list, by name.
     Named,
+    /// The names of the topics that another thing has, such as a team. They must be declared elsewhere.
+    Owned(Field<'a>),
     /// A Kubernetes resource of this kind, which has no topics.
     Resource(&'a str),
     /// Something without topics, such as "a Helm chart".
@@ -90,7 +92,7 @@ impl Origin<'_> {
     pub(super) fn is_topic(self, value: &Value) -> bool {
         let is_named = has(value, Meaning::Name) || has(value, Meaning::TopicName);
         match (value, value.entries()) {
-            (Value::Text(_), _) => true,
+            (Value::Text(_), _) => !self.is_foreign(value),
             _ if is_resource(value) || has(value, Meaning::Topics) => false,
             (_, [(key, inner @ Value::Map(_))]) => {
                 let is_key = matches!(Meaning::of(key), Meaning::Unknown | Meaning::Name) && !is_section(key);
@@ -146,7 +148,14 @@ impl Origin<'_> {
             if *key == "items" && !items.iter().any(|(_, it)| self.is_topic(it.value())) {
                 return Ok(Layout::List(*topics));
             }
-            if !is_mention {
+            let is_client = self.lists_clients()
+                && has(value, Meaning::Name)
+                && !has_counts
+                && !items.iter().any(|(_, it)| is_nested(it.value()));
+            if !is_mention && !is_client {
+                if has_only_names && self.lists_others() && !has_counts && has(value, Meaning::Name) {
+                    return Ok(Layout::Owned(*topics));
+                }
                 if has_only_names && (has(value, Meaning::Unknown) || self.lists_others()) {
                     self.require_topics(&[*field])?;
                 }

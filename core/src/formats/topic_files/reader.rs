@@ -1,9 +1,15 @@
 //! Finds the topics in files, and checks that they belong together.
 
-use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
 
 use super::{
     declared::Declared,
+    foreign::unclear,
     kustomize::{Kustomizations, normalized},
     layout::{CONVERT, Layout, Origin, children, is_resource},
     resources::{strimzi_from, topicctl_from},
@@ -51,6 +57,8 @@ pub(crate) struct TopicFiles {
     /// The topics that have not been returned yet.
     topics: Vec<DesiredTopic>,
     names: BTreeSet<String>,
+    /// The topics that a list of other things names, each with the error to return unless a file declares it.
+    owned: BTreeMap<String, Error>,
     /// The size of all configs, which the defaults of a file multiply.
     config_bytes: usize,
     cluster: Vec<Label>,
@@ -172,6 +180,14 @@ impl TopicFiles {
                 self.add_plain(field, origin.defaults_in(field, true)?, origin, true)?;
                 origin.require_topics(&[*field])?;
             }
+            Layout::Owned(topics) => {
+                for (_, name) in children(&topics) {
+                    let text = name.text("a topic's name", MAX_NAME_BYTES)?;
+                    self.owned.entry(text.into()).or_insert_with(|| unclear(&name));
+                }
+                self.skipped_files.extend(origin.path.map(Into::into));
+                return Ok(());
+            }
             Layout::Resource(kind) => drop(self.skipped.insert(format!("resources of kind {}", brief(kind)))),
             Layout::Other(what) => {
                 let Some(path) = origin.path.filter(|_| !origin.promises_topics()) else {
@@ -264,6 +280,9 @@ impl TopicFiles {
     /// Checks the files together, and returns the notes about what was skipped.
     pub(crate) fn finish(&self) -> Result<Vec<Note>, Error> {
         self.kustomizations.check()?;
+        if let Some((_, error)) = self.owned.iter().find(|(name, _)| !self.names.contains(*name)) {
+            return Err(error.clone());
+        }
         if !self.has_documents && (!self.skipped.is_empty() || !self.skipped_files.is_empty()) {
             let what = "none of the files has topics; for no topics, write [] in one";
             return Err(refused("topics", ErrorCode::InvalidRequest, what, &"no topics"));
@@ -272,7 +291,7 @@ impl TopicFiles {
             (NoteCode::LinesSkipped, "skipped", &self.skipped),
             (
                 NoteCode::LinesSkipped,
-                "skipped files that are hidden, are not YAML or JSON, or have no topics:",
+                "skipped files that are hidden or ignored, are not YAML or JSON, or have no topics:",
                 &self.skipped_files,
             ),
             (NoteCode::FieldsIgnored, "ignored fields of topics:", &self.ignored),

@@ -74,6 +74,15 @@ class NewTopics:
             "--expected-bytes", "Expected size of one copy of a topic, such as 500GB.", metavar="BYTES", parser=bytes_of
         ),
     ] = None
+    ignore_file: Annotated[
+        list[str] | None,
+        option(
+            "--ignore-file",
+            "File or subfolder to skip in a folder of topics, such as catalog.yaml or '*.avsc.json'. Can be repeated.",
+            INPUTS,
+            metavar="PATTERN",
+        ),
+    ] = None
 
     def arguments(self, run: Run, configs: Mapping[str, str] | None = None) -> dict[str, Any]:
         """Returns the library's `topics`, and for files their defaults."""
@@ -96,14 +105,14 @@ class NewTopics:
         for given in self.topics_file or ():
             is_folder = given.is_dir()
             try:
-                found = files_in(given) if is_folder else [Found(given, True)]
+                found = files_in(given, self.ignore_file or ()) if is_folder else [Found(given, True)]
             except OSError as error:
                 raise CommandError(f"--topics-file {error.filename}: {error.strerror}") from error
-            for path, is_read in found:
-                if path not in seen:
-                    text = run.read(f"topics[{len(seen)}]", "--topics-file", path if is_read else None, reader)
-                    seen.add(path)
-                    yield in_folder(path, text) if is_folder else text
+            for it in found:
+                if it.path not in seen:
+                    text = run.read(f"topics[{len(seen)}]", "--topics-file", it.path if it.is_read else None, reader)
+                    seen.add(it.path)
+                    yield in_folder(it, text) if is_folder else text
 
     def load(self, run: Run, options: ClusterOptions, *, needs_sizes: bool = False) -> Cluster:
         """Loads the parts of the cluster that the placement depends on."""
