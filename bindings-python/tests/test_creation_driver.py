@@ -130,6 +130,16 @@ def test_names_that_collide_create_nothing(monkeypatch, tmp_path):
     assert (kafka.apply(kafka.plan(**{"a.b": 1, "a_b": 1}), tmp_path).status, kafka.requests) == ("rejected", [])
 
 
+@pytest.mark.parametrize("config", [{"compression.type": "none"}, {"retention.mss": "5"}])
+@pytest.mark.parametrize(("errors", "status"), [([], "done"), ([INVALID_CONFIG], "rejected")])
+def test_the_cluster_decides_about_a_config_that_another_broker_may_accept(
+    config, errors, status, monkeypatch, tmp_path
+):
+    kafka = Controller(monkeypatch, a=list(errors))
+    plan = json.loads(kafka.plan(a=1)) | {"topicConfigs": {"a": config}}
+    assert (kafka.apply(json.dumps(plan), tmp_path).status, kafka.requests) == (status, [("create", "a")])
+
+
 def test_after_giving_up_on_a_quota_nothing_more_is_sent(monkeypatch, tmp_path):
     kafka = Controller(monkeypatch, t0=[0, THROTTLED])
     step = kafka.apply(kafka.plan(big=2, **{f"t{at}": 1 for at in range(250)}), tmp_path, max_wait_seconds=30)

@@ -1,5 +1,7 @@
 """The configs of a new topic. Each value was given to `LogConfig.validate` of Kafka 4.4, which agrees."""
 
+import json
+
 import pytest
 from test_balance import brokers_in, snapshot
 
@@ -24,7 +26,7 @@ def problems(name, value):
         ("retention.ms", "6.048e8", "a whole number"),
         ("retention.bytes", "1GB", "a whole number of bytes"),
         ("retention.bytes", "1_000", "a whole number of bytes"),
-        ("segment.bytes", "4294967296", "up to 2147483647"),
+        ("segment.index.bytes", "4294967296", "up to 2147483647"),
         ("cleanup.policy", "compacted", "compact or delete"),
         ("cleanup.policy", "compact,retention.ms=1", "give each config separately"),
         ("compression.type", "ZSTD", "one of uncompressed"),
@@ -64,3 +66,14 @@ def test_a_misspelt_name_is_a_warning(name):
 
 def test_the_config_of_a_vendor_is_left_to_kafka():
     assert problems("confluent.value.schema.validation", "true") == []
+
+
+@pytest.mark.parametrize(
+    ("name", "value"), [("compression.type", "none"), ("cleanup.policy", "none"), ("segment.bytes", "4294967296")]
+)
+def test_a_value_of_redpanda_is_fine_there_and_a_warning_elsewhere(name, value):
+    [(severity, message)] = problems(name, value)
+    assert severity == "warning" and message.endswith("only Redpanda accepts that value")
+    redpanda = load(json.loads(CLUSTER.to_json()) | {"clusterId": "redpanda.5f0c"})
+    file = f"- {{name: new, partitions: 1, replicationFactor: 3, configs: {{{name}: {value}}}}}"
+    assert redpanda.place(file, seed=1).verdict == "fine"

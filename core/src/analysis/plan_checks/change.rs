@@ -157,6 +157,12 @@ impl<'a> Known<'a> {
         quorum.is_some_and(|quorum| quorum.voters.is_empty()) && self.version.is_some_and(|it| it.major < 4)
     }
 
+    /// Returns whether the cluster id has the prefix by which Redpanda identifies itself.
+    pub(super) fn is_redpanda(&self) -> bool {
+        let id = self.details.and_then(|details| details.cluster_id.as_deref());
+        id.is_some_and(|id| id.starts_with("redpanda."))
+    }
+
     /// Returns whether the controller may carry out a request that it should only validate (KAFKA-13324, KAFKA-13861).
     pub(crate) fn ignores_validate_only(&self) -> bool {
         !self.uses_zookeeper() && self.version.is_some_and(|version| version < KafkaVersion::new(3, 3))

@@ -99,6 +99,16 @@ pub(super) fn malformed_value(name: &str, value: &str) -> Option<String> {
     Some(format!("{name} must be {}, not {}{advice}", kind.expected(name), quoted(value)))
 }
 
+/// Returns whether Redpanda accepts a value that Kafka rejects. Only the cluster can then decide.
+pub(super) fn is_redpanda_value(name: &str, value: &str) -> bool {
+    match name {
+        "cleanup.policy" | "compression.type" => value.trim() == "none",
+        // Its sizes are not limited to 31 bits.
+        "max.message.bytes" | "segment.bytes" => value.trim().parse::<u64>().is_ok(),
+        _ => false,
+    }
+}
+
 /// Returns the topic config that an unknown name was probably meant to be. That includes the brokers' name for it.
 pub(super) fn intended_name(name: &str) -> Option<&'static str> {
     if kind_of(name).is_some() {

@@ -10,9 +10,12 @@ use alloc::{
     vec::Vec,
 };
 
+/// Ends the warning about two new topics whose names differ only in `.` and `_`.
+pub(crate) const COLLISION_IN_PLAN: &str = "in this plan, so Kafka may reject the later one";
+
 use super::{
     change::Known,
-    config_values::{intended_name, malformed_value},
+    config_values::{intended_name, is_redpanda_value, malformed_value},
     outcome::Review,
 };
 use crate::{
@@ -123,14 +126,20 @@ pub(super) fn check_creations<'c>(
             details.allows_protected_growth,
         ));
         if let Some(Collision { other, .. }) = collisions.get(topic) {
-            let what =
-                format!("its name collides with {other} in this plan, so Kafka may reject the later one");
+            let what = format!("its name collides with {other} {COLLISION_IN_PLAN}");
             review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
         }
         review
             .findings
             .extend(creation.existing.and_then(|state| growth_while_moving(state, replicas.len())));
-        for (name, _) in &creation.details.configs {
+        for (name, value) in &creation.details.configs {
+            if *partition == 0
+                && !cluster.is_redpanda()
+                && let Some(what) = malformed_value(name, value)
+            {
+                let what = format!("{what}; only Redpanda accepts that value");
+                review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
+            }
             if let Some(intended) = intended_name(name) {
                 let what =
                     format!("Kafka has no topic config {name}, and rejects it; did you mean {intended}?");
@@ -242,8 +251,10 @@ fn rejection(
     if first.partition == 0 && own_min_isr(creation) == Some(None) {
         return reject(format!("{MIN_ISR} must be an integer of at least 1"));
     }
-    let mut configs = creation.details.configs.iter().filter(|_| first.partition == 0);
-    if let Some(what) = configs.find_map(|(name, value)| malformed_value(name, value)) {
+    let mut configs = creation.details.configs.iter().filter(|(name, value)| !is_redpanda_value(name, value));
+    if first.partition == 0
+        && let Some(what) = configs.find_map(|(name, value)| malformed_value(name, value))
+    {
         return reject(what);
     }
     if first.partition > 0 && cluster.uses_zookeeper() {

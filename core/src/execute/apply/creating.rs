@@ -13,7 +13,7 @@ use super::{
     result::ApplyStep,
 };
 use crate::{
-    analysis::{FindingCode, Severity},
+    analysis::{COLLISION_IN_PLAN, FindingCode, Severity},
     error::Error,
     execute::{ClusterAction, SavedPlan, StepStatus, observed::Observed, saved_plan::Target},
     sorting::OrderBy as _,
@@ -75,12 +75,16 @@ pub(super) fn creation_step(
 
 /// Adapts a step whose findings and advice are meant for any plan.
 fn for_creation(mut step: ApplyStep) -> ApplyStep {
-    // Kafka overlooks a collision of names only within one request.
-    let mut collides = false;
+    // The cluster decides about a likely rejection when it validates the topics. That does not reveal a collision of their
+    // names, which Kafka overlooks only within one request.
+    let mut is_rejected = false;
     for finding in step.findings.iter_mut().filter(|it| it.code == FindingCode::CreationRejected) {
-        collides |= core::mem::replace(&mut finding.severity, Severity::Error) != Severity::Error;
+        if step.skips_validation || finding.message.ends_with(COLLISION_IN_PLAN) {
+            finding.severity = Severity::Error;
+            is_rejected = true;
+        }
     }
-    if collides && step.status == StepStatus::Confirm {
+    if is_rejected && step.status == StepStatus::Confirm {
         step = ApplyStep::rejected(step.findings, None);
     }
     for cause in &mut step.causes {

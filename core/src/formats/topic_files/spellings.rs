@@ -176,6 +176,8 @@ pub(super) fn expected_instead(config: &str, value: &str) -> Option<&'static str
     let is_policy = |policy: &str| ["", "delete", "compact"].contains(&policy.trim());
     match config.rsplit('.').next() {
         _ if !CONFIGS.split(' ').any(|name| name == config) => None,
+        // Redpanda has this policy. The check of the placement warns of it on other clusters.
+        Some("policy") if value == "none" => None,
         Some("policy") if !value.split(',').all(is_policy) => Some("delete, compact or both"),
         Some("ms") if value.trim().parse::<i64>().is_err() => Some("a whole number of milliseconds"),
         Some("bytes") if value.trim().parse::<i64>().is_err() => Some("a whole number of bytes"),
