@@ -66,7 +66,7 @@ def test_a_plan_for_another_goal_is_not_blamed_for_a_rule_that_was_already_broke
     ("plan", "code"),
     [
         (lambda it: it.change_replication_factor(4), "REPLICATION_FACTOR_CHANGE"),
-        (lambda it: it.drain([1]), "REPLICA_SKEW"),
+        (lambda it: it.drain([1, 2, 3, 4, 5, 6]), "REPLICA_SKEW"),
         (lambda it: it.balance_leaders([1, 2, 4, 5, 7, 8]), "LEADER_SKEW"),
     ],
 )

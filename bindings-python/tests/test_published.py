@@ -151,7 +151,7 @@ def test_a_run_is_not_resumed_against_a_rule_that_was_published_since():
     assert apply_step(snapshot(), 1, journal=journal, first=True, allow_isolation_violations=True).actions
 
 
-def test_only_a_goal_changes_the_records_of_brokers():
+def test_only_a_goal_retires_a_broker():
     def marks(move):
         step = apply_step(snapshot(), 0, plan=move, first=True)
         assert step.status == "confirm"
@@ -159,7 +159,8 @@ def test_only_a_goal_changes_the_records_of_brokers():
 
     replacement = load(snapshot()).drain([4], to=[6])
     assert marks(replacement) == {"drained/4": True, "drained/6": False}
-    assert marks(replacement.plan) == {}
+    # Without its goal, the plan retires no broker. It still copies only to the retiring one.
+    assert marks(replacement.plan) == {"drained/6": False}
 
 
 def test_the_rule_topic_stays_out_of_the_pod_and_moves_in_a_drain():

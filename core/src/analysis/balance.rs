@@ -145,6 +145,15 @@ impl<'j> SetCount<'j> {
         self.members.ids().iter().copied().zip(self.carried.iter().copied())
     }
 
+    /// Returns each broker's count of what a skew is about: its preferred leaders or its replicas.
+    pub(super) fn counts(&self, code: FindingCode) -> impl Iterator<Item = (BrokerId, u64)> {
+        self.brokers().map(move |(id, carried)| {
+            let count =
+                if code == FindingCode::LeaderSkew { carried.preferred_leaders } else { carried.replicas };
+            (id, count.into())
+        })
+    }
+
     fn preferred_leaders(&self, looks_at: impl Fn(BrokerId) -> bool) -> Extent {
         let looked_at = self.brokers().filter(|(id, _)| looks_at(*id));
         Extent::of(looked_at.map(|(id, carried)| (id, carried.preferred_leaders.into())))

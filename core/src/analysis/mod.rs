@@ -98,16 +98,16 @@ pub(crate) use partitions::walk::{
     Topics, by_name, first_unknown, leader_of, located, place_of, topics_of, with_replicas,
 };
 pub(crate) use plan_checks::change::{DiskUse, Known, Proposal};
-pub(crate) use plan_checks::creation::{Creation, split};
+pub(crate) use plan_checks::creation::{COLLISION_IN_PLAN, Creation, split};
 pub(crate) use plan_checks::diff::diff_with_recreated;
 pub use plan_checks::diff::{BrokerChange, ChangeKind, Diff, DiffSummary, PartitionChange, diff};
 pub(crate) use plan_checks::directory_moves::DirectoryMoves;
 pub use plan_checks::directory_moves::{DirectoryCost, DirectoryMove, DirectoryPeak};
 pub(crate) use plan_checks::origin::{RECREATED, other_cluster, other_rule, staleness};
 pub(crate) use plan_checks::overview::PlanEffect;
+pub(crate) use plan_checks::skews::leaders_left_skewed;
 pub(crate) use plan_checks::totals::plan_totals;
 pub(crate) use plan_checks::unfinishable::unfinishable;
-pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
 pub(crate) use plan_checks::{cache::Cache, change::sizes_or_directories, outcome::Review};
 pub(crate) use plan_checks::{
@@ -116,7 +116,7 @@ pub(crate) use plan_checks::{
 };
 pub(crate) use plan_checks::{
     in_sync::shortfall,
-    marked_brokers::{incomplete_demotion, incomplete_drain, suspect_brokers},
+    marked_brokers::{implied_goal, incomplete_demotion, incomplete_drain, suspect_brokers},
     receivers::without_directory,
 };
 pub use preflight::{

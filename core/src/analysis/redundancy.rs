@@ -100,6 +100,20 @@ pub(super) fn added_rack_outage(
     added
 }
 
+/// Returns whether a replica list is in as many racks as before, has no more replicas in the fullest, and no fewer outside it.
+///
+/// The rack of a broker that is gone is unknown, so this is never true of a list that had such a broker.
+pub(super) fn is_spread_no_worse(judge: &Judge<'_>, before: &[BrokerId], after: &[BrokerId]) -> bool {
+    let (racks_before, racks_after) = (judge.per_rack(&judge.located(before)), judge.per_rack(after));
+    let (Some(&most_before), Some(&most_after)) = (racks_before.last(), racks_after.last()) else {
+        return false;
+    };
+    racks_before.iter().sum::<usize>() == before.len()
+        && racks_after.len() >= racks_before.len()
+        && most_after <= most_before
+        && after.len() - most_after >= before.len() - most_before
+}
+
 /// Returns whether two replica lists have the same number of replicas in each rack.
 pub(super) fn has_same_racks(judge: &Judge<'_>, left: &[BrokerId], right: &[BrokerId]) -> bool {
     let rack = |id: &BrokerId| judge.rack_number(*id);

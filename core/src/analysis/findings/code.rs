@@ -33,7 +33,7 @@ codes! {
         CoordinatorsOutsidePod = "COORDINATORS_OUTSIDE_POD",
         /// A plan moves replicas off a cordoned broker, because Kafka rejects a new assignment that keeps them.
         CordonAddsMoves = "CORDON_ADDS_MOVES",
-        /// Kafka rejects the creation or growth of a topic.
+        /// Kafka rejects the creation or growth of a topic. It is a warning if only the cluster can tell.
         CreationRejected = "CREATION_REJECTED",
         /// A demoted broker is or becomes the preferred leader of partitions.
         DemotedBroker = "DEMOTED_BROKER",
@@ -77,7 +77,7 @@ codes! {
         FencedBrokersNeeded = "FENCED_BROKERS_NEEDED",
         /// New topics are affected if every broker in a pod is fenced or shutting down.
         Fragile = "FRAGILE",
-        /// Neither the cluster nor the settings record that a run has retired, demoted or restored a broker.
+        /// Neither the cluster nor the settings record that a plan has emptied, demoted or restored a broker.
         GoalNotRecorded = "GOAL_NOT_RECORDED",
         /// Kafka would reject a new order of some replica lists, so a deployment cannot take their leadership from a bad build.
         HandBackUnavailable = "HAND_BACK_UNAVAILABLE",
@@ -195,7 +195,7 @@ codes! {
         QuorumUnknown = "QUORUM_UNKNOWN",
         /// Replicas are on brokers without a rack although others have one, so they may share a rack.
         RacksIncomplete = "RACKS_INCOMPLETE",
-        /// A partition uses fewer racks than it could, or has more replicas in one rack than necessary.
+        /// A partition uses fewer racks than it could, or has more replicas in one rack than necessary. In a plan, it is an info if the partition was spread no better before.
         RacksNarrow = "RACKS_NARROW",
         /// A recommended pod leaves the brokers of one rack with much more data than those of another.
         RacksUnbalanced = "RACKS_UNBALANCED",

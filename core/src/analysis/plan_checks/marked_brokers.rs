@@ -12,8 +12,8 @@ use super::{change::Known, receivers::receiving};
 use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, Topics, located, topics_of},
     cluster::BrokerId,
-    error::{are, count_of, named},
-    state::{ClusterState, Leader, Marks, PlanGoal, Row, missing},
+    error::{Error, are, count_of, named},
+    state::{ClusterState, Coverage, Leader, Marks, PlanGoal, Row, is_internal, missing},
 };
 
 const END_DEPLOYMENT: &str =
@@ -29,7 +29,13 @@ pub(super) fn refilled(
     let mut findings = Vec::new();
     let ids = receiving(&known.retiring().iter().copied().collect(), moves, topics, known);
     if !ids.is_empty() {
-        let message = format!("new replicas go to {}, which {} retiring", named(&ids), are(ids.len()));
+        let outcome = if implied_goal(moves, topics, known.retiring(), goal).is_some() {
+            "; no other broker gets any, so the plan ends the retirement"
+        } else {
+            ""
+        };
+        let message =
+            format!("new replicas go to {}, which {} retiring{outcome}", named(&ids), are(ids.len()));
         findings.push(Finding::new(FindingCode::DrainedBroker, Severity::Info, message).with_brokers(ids));
     }
     if !goal.restores.is_empty() {
@@ -40,6 +46,78 @@ pub(super) fn refilled(
         );
     }
     findings
+}
+
+/// Returns the goal of a plan that states none and copies only to retiring brokers: it returns them to service.
+///
+/// That is how version 0.5 saved a fill and the rollback of a drain, and how Kafka's format has both. A plan that is merely
+/// older than a drain has other receivers too, and leaves the broker retiring.
+pub(crate) fn implied_goal(
+    moves: &[Row<'_>],
+    topics: &Topics<'_>,
+    retiring: &[BrokerId],
+    stated: &PlanGoal,
+) -> Option<PlanGoal> {
+    if retiring.is_empty() || !stated.is_none() {
+        return None;
+    }
+    let mut receivers = BTreeSet::new();
+    for row in moves {
+        let (_, now) = located(topics, row)?;
+        receivers.extend(missing(row.replicas, &missing(&now.replicas, &now.adding)));
+    }
+    let restores = Vec::from_iter(receivers);
+    let is_return = !restores.is_empty() && missing(&restores, retiring).is_empty();
+    is_return.then_some(PlanGoal { restores, ..PlanGoal::NONE })
+}
+
+/// Reports the brokers that a plan without a goal leaves with only internal topics. They stay in service.
+pub(super) fn emptied_in_service(
+    moves: &[Row<'_>],
+    topics: &Topics<'_>,
+    known: &Known<'_>,
+    goal: &PlanGoal,
+) -> Result<Option<Finding>, Error> {
+    let (Some(judge), Some(current)) = (known.judge, known.current) else { return Ok(None) };
+    if !goal.is_none() || known.coverage != Coverage::Complete {
+        return Ok(None);
+    }
+    let (mut emptied, mut keeping, mut planned) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    for row in moves.iter().filter(|row| !is_internal(row.topic)) {
+        let Some((_, now)) = located(topics, row) else { continue };
+        // A broker that loses only what the rule forbids there is being isolated, and not drained.
+        let removed = missing(&now.replicas, row.replicas);
+        let misplaced = judge.misplaced(judge.set_for(row.topic, row.partition)?, &removed);
+        emptied.extend(missing(&removed, &misplaced));
+        keeping.extend(row.replicas.iter().copied());
+        planned.insert(row.key());
+    }
+    emptied.retain(|id| !keeping.contains(id) && judge.is_up(*id) && !judge.marks().is_retiring(*id));
+    for topic in current.topics.iter().filter(|topic| !is_internal(&topic.name)) {
+        if emptied.is_empty() {
+            break;
+        }
+        for now in
+            topic.partitions.iter().filter(|now| !planned.contains(&(topic.name.as_str(), now.partition)))
+        {
+            for id in &now.replicas {
+                emptied.remove(id);
+            }
+        }
+    }
+    let ids = Vec::from_iter(emptied);
+    let message = format!(
+        "the plan moves your topics off {}, but does not record a drain, so later plans may put replicas there again; to \
+         prevent that, run podstripe publish --retiring {}, or use the setting retiring",
+        named(&ids),
+        comma_separated(&ids)
+    );
+    Ok((!ids.is_empty())
+        .then(|| Finding::new(FindingCode::GoalNotRecorded, Severity::Info, message).with_brokers(ids)))
+}
+
+fn comma_separated(ids: &[BrokerId]) -> String {
+    ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }
 
 /// Reports the emptied brokers that are also controllers, because the next step is usually to shut them down.
@@ -164,7 +242,7 @@ pub(crate) fn incomplete_demotion(marks: &Marks, current: &ClusterState) -> Opti
         named(&ids),
         are(ids.len()),
         count_of("partition", count),
-        ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
+        comma_separated(&ids)
     );
     (count > 0).then(|| Finding::new(FindingCode::DemotedBroker, Severity::Info, message).with_brokers(ids))
 }

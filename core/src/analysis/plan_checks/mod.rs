@@ -17,6 +17,7 @@ mod racks;
 pub(super) mod receivers;
 pub(super) mod review;
 pub(super) mod severities;
+pub(super) mod skews;
 pub(super) mod totals;
 pub(super) mod unfinishable;
 pub(super) mod validate;

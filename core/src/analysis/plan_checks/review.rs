@@ -7,14 +7,15 @@ use super::{
     creation::{Creation, already_created, check_creations, split},
     failed_replicas::check_failed_replicas,
     in_sync::check_in_sync,
-    marked_brokers::{incomplete_drain, promoted, refilled, retired_voters},
+    marked_brokers::{emptied_in_service, incomplete_drain, promoted, refilled, retired_voters},
     new_replicas::{check_new_replicas, full_disks},
     origin::{other_cluster, stale_moves},
     outcome::Review,
     racks::check_racks,
     receivers::unfit_receivers,
     severities::Grader,
-    validate::{PlanOptions, check_plan, excuse_skews},
+    skews::excuse_skews,
+    validate::{PlanOptions, check_plan},
     weak_spots::new_weak_spots,
 };
 use crate::{
@@ -66,6 +67,7 @@ impl Review {
         excuse_skews(&moves, known, &ledger, &mut review.findings)?;
         review.findings.extend(unfit_receivers(rows, &topics, known));
         review.findings.extend(refilled(&moves, &topics, known, &details.goal));
+        review.findings.extend(emptied_in_service(&moves, &topics, known, &details.goal)?);
         review.findings.extend(retired_voters(known, &details.goal));
         if let Some(judge) = known.judge {
             review.findings.extend(promoted(rows, &topics, judge.marks()));

@@ -6,7 +6,7 @@ use alloc::{borrow::Cow, vec::Vec};
 
 use super::change::{Known, Purpose};
 use crate::{
-    analysis::{Finding, FindingCode, Severity, Topics, located},
+    analysis::{Finding, FindingCode, Severity, Topics, located, redundancy::is_spread_no_worse},
     error::Error,
     state::{PlacementDetails, Row, missing, sort_rows},
 };
@@ -63,6 +63,8 @@ impl Grader<'_> {
 
             // No placement can do better under the rule. It is the pod that needs another rack, and `audit` warns of that.
             (Code::PodRacksNarrow, _) => Severity::Info,
+            // A plan is not expected to repair the racks of each partition that it touches. `audit` warns of them.
+            (Code::RacksNarrow, _) if self.keeps_narrow_racks(row)? => Severity::Info,
             // A planner for another goal is not expected to repair isolation.
             (Code::IsolationBroken, Plan) if !self.adds_violation(row)? => Severity::Info,
             (Code::IsolationBroken, Validate | Estimate)
@@ -96,6 +98,15 @@ impl Grader<'_> {
             }
             _ => finding.severity,
         }))
+    }
+
+    /// Returns whether a partition is known to be in too few racks already, and to be spread no worse afterwards.
+    fn keeps_narrow_racks(&self, row: Option<&Row<'_>>) -> Result<bool, Error> {
+        let Some((row, judge)) = row.zip(self.known.judge) else { return Ok(false) };
+        let Some((_, now)) = located(self.topics, row) else { return Ok(false) };
+        let (set, before) = (judge.set_for(row.topic, row.partition)?, missing(&now.replicas, &now.adding));
+        let was_narrow = judge.narrow(set, &before).is_some() || judge.crowded(set, &before).is_some();
+        Ok(was_narrow && is_spread_no_worse(judge, &before, row.replicas))
     }
 
     /// Returns whether a partition gets a new replica that breaks its rule, or whether that is unknown.

@@ -15,19 +15,18 @@ use alloc::{
     vec::Vec,
 };
 
-use super::change::Known;
+use super::skews::new_skews;
 use crate::{
     analysis::{
         Block, BlockKind, BrokerIndex, BrokerStatus, DirectoryMove, DirectoryMoves, Feasibility, Finding,
-        FindingCode, Judge, KafkaVersion, Ledger, Severity, Topics,
-        balance::{Extent, SetCount},
+        FindingCode, Judge, KafkaVersion, Severity, Topics,
+        balance::Extent,
         blocked_writes, located, min_isr,
         partitions::checks::{
             self, About, PODLESS, marked_for_deletion, needs_all_replicas, skewed, unavailable,
         },
         pod_dependency::pod_dependency,
         redundancy::reduced_redundancy,
-        skew_bytes::SetBytes,
         special_topics::special_topics,
         topics_of,
     },
@@ -112,7 +111,7 @@ pub fn check_plan(
         );
     }
     match (judge, current) {
-        (Some(judge), Some(current)) => new_skew(plan, judge, current, findings)?,
+        (Some(judge), Some(current)) => new_skews(plan, judge, current, findings)?,
         _ => leader_skew(plan, judge, findings)?,
     }
     let is_idle = unchanged == plan.len() && unchanged > 0;
@@ -336,101 +335,6 @@ fn mixed_factors(plan: &[Row<'_>], topics: &Topics<'_>, findings: &mut Vec<Findi
         }
         checks::mixed_factors(topic, &ReplicaCounts::new(counts), findings);
     }
-}
-
-/// What brokers of one set carry, now and when the plan has been executed.
-struct Carried<'j> {
-    before: SetCount<'j>,
-    after: SetCount<'j>,
-}
-
-/// What each set of brokers carries.
-#[cfg_attr(hot_paths, optimize(speed))]
-fn carried<'j>(
-    plan: &[Row<'_>],
-    judge: &'j Judge<'_>,
-    current: &ClusterState,
-) -> Result<Vec<Carried<'j>>, Error> {
-    let mut by_topic: BTreeMap<&str, BTreeMap<i32, &[BrokerId]>> = BTreeMap::new();
-    for rows in plan.chunk_by(|left, right| left.topic == right.topic) {
-        let planned = by_topic.entry(rows.first().map_or("", |row| row.topic)).or_default();
-        planned.extend(rows.iter().map(|row| (row.partition, row.replicas)));
-    }
-    let mut sets: Vec<Carried<'_>> = judge
-        .all_members()
-        .map(|members| Carried { before: SetCount::new(members), after: SetCount::new(members) })
-        .collect();
-    for topic in &current.topics {
-        let rows = by_topic.get(topic.name.as_str());
-        for now in &topic.partitions {
-            let Some(set) = sets.get_mut(judge.set_for(&topic.name, now.partition)?) else { continue };
-            let target = now.target();
-            set.before.add(&target);
-            let planned = rows.and_then(|rows| rows.get(&now.partition));
-            set.after.add(planned.copied().unwrap_or(&target));
-        }
-    }
-    Ok(sets)
-}
-
-/// Returns a finding for each set whose preferred leaders are uneven after the plan: their skew, or else that of the
-/// replicas which forces it.
-pub(crate) fn leaders_left_skewed(
-    plan: &[Row<'_>],
-    judge: &Judge<'_>,
-    current: &ClusterState,
-) -> Result<Vec<Finding>, Error> {
-    let sets = carried(plan, judge, current)?;
-    let uneven = sets.iter().enumerate().filter(|(_, carried)| carried.after.has_uneven_leaders(judge));
-    let skews =
-        uneven.filter_map(|(set, carried)| Some(carried.after.skews(judge, set).next()?.finding(judge, set)));
-    Ok(skews.collect())
-}
-
-/// Makes the skews that a plan causes infos where the bytes are even. `ledger` has the disks after the plan.
-pub(super) fn excuse_skews(
-    plan: &[Row<'_>],
-    known: &Known<'_>,
-    ledger: &Ledger,
-    findings: &mut [Finding],
-) -> Result<(), Error> {
-    let has_skew =
-        findings.iter().any(|it| matches!(it.code, FindingCode::LeaderSkew | FindingCode::ReplicaSkew));
-    let (true, Some(judge), Some(current), Some(sizes)) = (has_skew, known.judge, known.current, known.sizes)
-    else {
-        return Ok(());
-    };
-    for (set, carried) in carried(plan, judge, current)?.iter().enumerate() {
-        let loads = carried.after.loads(judge, set, ledger).unwrap_or_default();
-        let bytes = SetBytes { judge, set, current, sizes, plan, loads: &loads };
-        for skew in carried.after.skews(judge, set) {
-            if let Some(finding) =
-                findings.iter_mut().find(|it| it.code == skew.code && it.brokers == [skew.most.broker])
-            {
-                bytes.excuse(&skew, finding);
-            }
-        }
-    }
-    Ok(())
-}
-
-/// What is skewed when the plan has been executed, and is not now.
-fn new_skew(
-    plan: &[Row<'_>],
-    judge: &Judge<'_>,
-    current: &ClusterState,
-    findings: &mut Vec<Finding>,
-) -> Result<(), Error> {
-    let sets = carried(plan, judge, current)?;
-    for (set, carried) in sets.iter().enumerate() {
-        let known: Vec<_> = carried.before.skews(judge, set).map(|it| (it.code, it.most.broker)).collect();
-        for skew in carried.after.skews(judge, set).filter(|it| !known.contains(&(it.code, it.most.broker))) {
-            let mut finding = skew.finding(judge, set);
-            finding.message.insert_str(0, "after the plan: ");
-            findings.push(finding);
-        }
-    }
-    Ok(())
 }
 
 /// Whether the plan's preferred leaders are skewed: of the partitions of one set, over the brokers that have replicas of

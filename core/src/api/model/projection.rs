@@ -11,7 +11,9 @@ use alloc::{
 
 use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
-    analysis::{FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, located, sizes_after},
+    analysis::{
+        FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, implied_goal, located, sizes_after,
+    },
     api::request::{
         inputs::{details_of_input, plan_or_nothing},
         result_texts::{decoded_object, decoded_result},
@@ -149,9 +151,11 @@ impl ClusterModel<'_> {
             }
         }
         let mut model = self.with_topics(Some(Cow::Owned(topics)));
-        model.cluster.marks = self.cluster.marks.after(&placed.goal);
+        let implied = implied_goal(&rows, &named, &self.cluster.marks.retiring, &placed.goal);
+        let goal = implied.as_ref().unwrap_or(&placed.goal);
+        model.cluster.marks = self.cluster.marks.after(goal);
         if let Some(published) = &mut model.published {
-            published.set_marks(published.marks().after(&placed.goal));
+            published.set_marks(published.marks().after(goal));
         }
         model.sizes = self
             .read_sizes()

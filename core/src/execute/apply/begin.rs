@@ -20,7 +20,7 @@ use super::{
 use crate::{
     analysis::{
         Consent, DiskLimits, Finding, FindingCode, InputFindings, NotChecked, Proposal, Purpose, RECREATED,
-        Reassignment, Review, Severity, check_throttle, staleness,
+        Reassignment, Review, Severity, check_throttle, implied_goal, staleness,
     },
     error::{Error, count_of, named},
     execute::{
@@ -115,6 +115,10 @@ fn validate(
     let (new, moved): (Vec<&Target>, Vec<&Target>) =
         open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
     let rows: Vec<Row<'_>> = moved.iter().map(|target| target.row()).collect();
+    if let Some(goal) = implied_goal(&rows, &observed.topics, &ruled.marks.retiring, &plan.goal) {
+        run.goal = goal;
+        run.set_version();
+    }
     findings.extend(check_throttle(&rows, observed.state, observed.sizes, run.throttle, Severity::Error));
     let purpose = Purpose::Apply(Consent {
         factor_change: request.allow_replication_factor_change,
@@ -166,7 +170,7 @@ fn validate(
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
         rollback: (!rows.is_empty()).then(|| rollback.to_json()),
-        records: records(observed, &plan.goal),
+        records: records(observed, &run.goal),
         journal: Some(ApplyJournal(run)),
         ..step
     })

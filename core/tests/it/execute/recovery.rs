@@ -8,7 +8,7 @@ use podstripe::{
 };
 
 use super::{
-    apply::{drain, messages, moving},
+    apply::{drain, moving},
     driver::Driver,
 };
 use crate::support::files;
@@ -29,7 +29,8 @@ fn a_move_in_progress_is_adopted_and_the_rates_are_reported() {
         driver.request.throttle = throttle;
         let first = driver.step();
         assert_eq!(first.message, "reassign 3 partitions, including 1 already in progress");
-        assert_eq!((first.progress.moving, messages(&first)), (1, vec![]));
+        let codes: Vec<_> = first.findings.iter().map(|it| it.code).collect();
+        assert_eq!((first.progress.moving, codes), (1, vec![FindingCode::GoalNotRecorded]));
         driver.step();
         assert_eq!(driver.kafka.topic("t").lists, ["0:1,0:2,0:3", "0:4"]);
         let step = driver.finish();

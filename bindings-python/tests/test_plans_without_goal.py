@@ -1,0 +1,89 @@
+"""Plans in Kafka's format, and those that version 0.5 saved, state no goal, but may empty or refill a broker."""
+
+import json
+
+import pytest
+from sized_clusters import cluster_of
+from test_balance import GB
+from test_goals import RACKS, TOPICS
+
+from podstripe import Canary, apply_step, load
+
+WITH_OFFSETS = TOPICS | {"__consumer_offsets": [([1, 2, 3], GB)]}
+
+
+def first_step(cluster, plan):
+    step = apply_step(cluster.to_json(), 0, plan=plan, first=True)
+    assert step.status == "confirm"
+    return step
+
+
+def records(step):
+    return [(it.key, it.value) for it in step.records or ()]
+
+
+def said(result, code):
+    return [it for it in result.findings if it.code == code]
+
+
+def retiring(cluster):
+    return list(cluster.summary.settings.published.drained)
+
+
+@pytest.mark.parametrize("is_saved", [True, False])
+@pytest.mark.parametrize("job", ["rollback", "fill"])
+def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service(job, is_saved):
+    cluster = cluster_of(RACKS, TOPICS)
+    drain = cluster.drain([3, 4])
+    drained = cluster.after(drain)
+    plan, left = (drain.rollback, []) if job == "rollback" else (drained.fill([3]).plan, [4])
+    plan = drained.save_plan(plan) if is_saved else plan
+    if is_saved:
+        assert json.loads(plan)["podstripePlan"] == 1
+    step = first_step(drained, plan)
+    assert records(step) == [(f"drained/{id}", None) for id in (3, 4) if id not in left]
+    [finding] = said(step, "DRAINED_BROKER")
+    assert finding.severity == "warning" and finding.message.endswith("so the plan ends the retirement")
+    assert retiring(drained.after(plan)) == left
+
+
+def test_a_plan_that_is_older_than_a_retirement_does_not_end_it():
+    plan = cluster_of(RACKS + "ab", TOPICS).rebalance().plan
+    cluster = cluster_of(RACKS + "ab", TOPICS, drained=[10])
+    step = first_step(cluster, plan)
+    assert records(step) == [] and retiring(cluster.after(plan)) == [10]
+    assert [it.message for it in said(step, "DRAINED_BROKER")] == ["new replicas go to broker 10, which is retiring"]
+
+
+def test_a_plan_with_another_goal_does_not_end_a_retirement():
+    replacement = cluster_of(RACKS + "a", TOPICS).drain([1], to=[10])
+    step = first_step(cluster_of(RACKS + "a", TOPICS, drained=[10]), replacement)
+    assert [key for key, _ in records(step)] == ["drained/1"]
+
+
+@pytest.mark.parametrize("options", [{}, {"exclude_topics": ["__consumer_offsets"]}])
+def test_a_plan_that_empties_a_broker_says_that_it_stays_in_service(options):
+    cluster = cluster_of(RACKS, WITH_OFFSETS)
+    plan = cluster.drain([3], **options).to_reassignment_json()
+    step = first_step(cluster, plan)
+    assert records(step) == []
+    for result in (step, cluster.validate(plan)):
+        [finding] = said(result, "GOAL_NOT_RECORDED")
+        assert (finding.severity, finding.brokers) == ("info", (3,))
+        assert "podstripe publish --retiring 3," in finding.message
+
+
+def test_nothing_is_said_of_a_broker_that_keeps_topics_is_retiring_or_is_being_isolated():
+    cluster = cluster_of(RACKS, TOPICS)
+    drain = cluster.drain([3])
+    pods = {"canary": [1, 2, 3], "stable": [4, 5, 6, 7, 8, 9]}
+    facts = json.loads(cluster.to_json())
+    del facts["settings"]
+    without_canaries = load(facts, pods=pods, canary=Canary("canary", 100))
+    for result in (
+        cluster.validate(drain),
+        cluster.validate(cluster.drain([3], max_moves=5).plan),
+        cluster_of(RACKS, TOPICS, drained=[3]).validate(drain.plan),
+        without_canaries.validate(without_canaries.isolate().plan),
+    ):
+        assert said(result, "GOAL_NOT_RECORDED") == []
