@@ -130,7 +130,9 @@ def test_a_throttle_that_is_too_low(plan: Path, tmp_path: Path) -> None:
     logs = tmp_path / "logs.json"
     logs.write_text('[{"topic": "orders", "partition": 1, "localBytes": 5000, "writeRate": 1000}]')
     ended = podstripe("impact", plan, *CLUSTER, "--logs", logs, "--throttle", 1000)
-    assert ended.out.startswith("needs attention: time\n\n  copies  2 replicas, at least 5.0 kB (5000 bytes)\n")
+    assert ended.out.startswith(
+        "fine, but needs attention: time\n\n  copies  2 replicas, at least 5.0 kB (5000 bytes)\n"
+    )
     assert "x time    never completes: at 1.0 kB/s per broker, producers write faster than" in ended.out
 
 

@@ -82,7 +82,7 @@ def test_a_healthy_cluster_has_no_warning(size):
     assert (audit.verdict, audit.worst_broker_failure.brokers, audit.worst_rack_failure.brokers) == ("fine", (), ())
 
 
-@pytest.mark.parametrize(("use", "headline"), [(0.79, "fine: "), (0.89, "needs attention: fullest disk")])
+@pytest.mark.parametrize(("use", "headline"), [(0.79, "fine: "), (0.89, "fine, but needs attention: fullest disk")])
 def test_a_disk_near_the_limit_needs_attention(use, headline):
     _, audit = audit_of(placed_by_kafka((1, 1, 1), use=use))
     assert audit.verdict == "fine" and audit.overview.headline.startswith(headline)
@@ -94,7 +94,7 @@ def test_a_hot_leader_is_reported_until_the_leaders_are_balanced():
     stock = placed_by_kafka((2, 2, 2))
     stock.rows = {key: (ids, size * (6 if ids[0] == 1 else 1)) for key, (ids, size) in stock.rows.items()}
     cluster, audit = audit_of(with_use(stock, 0.5))
-    assert (audit.verdict, audit.overview.headline) == ("fine", "needs attention: busiest leader")
+    assert (audit.verdict, audit.overview.headline) == ("fine", "fine, but needs attention: busiest leader")
     assert cause(audit, "HOT_LEADER").remedy.call == "balance_leaders"
     planned = cluster.balance_leaders()
     after = cluster.after(planned).audit()
@@ -131,7 +131,7 @@ def test_one_huge_partition_is_no_hot_leader_because_no_order_helps():
 def test_two_racks_are_reported_until_a_third_one_is_filled():
     stock = placed_by_kafka((3, 3))
     _, audit = audit_of(stock)
-    assert (audit.verdict, audit.overview.headline) == ("fine", "needs attention: rack failure")
+    assert (audit.verdict, audit.overview.headline) == ("fine", "fine, but needs attention: rack failure")
     assert cause(audit, "RACK_DEPENDENCY").message.startswith("with only 2 racks to use")
     stock.racks |= dict.fromkeys((7, 8, 9), "c")
     cluster, _ = audit_of(with_use(stock, 0.4))
@@ -143,7 +143,7 @@ def test_many_topics_with_one_replica_have_one_remedy():
     stock = placed_by_kafka((2, 2, 2), use=0.2)
     stock.rows |= {(f"single-{at}", 0): ([1 + at % 6], GB // 100) for at in range(30)}
     cluster, audit = audit_of(stock)
-    assert audit.overview.headline == "needs attention: broker failure, rack failure"
+    assert audit.overview.headline == "fine, but needs attention: broker failure, rack failure"
     remedy = cause(audit, "UNREPLICATED_TOPIC").remedy
     plan = cluster.change_replication_factor(remedy.replication_factor, topics=remedy.topics)
     assert cluster.after(plan).audit().worst_broker_failure.brokers == ()

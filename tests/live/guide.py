@@ -36,7 +36,7 @@ def words(text):
     """Returns the words without numbers and sizes, which differ from one placement to another."""
     text = re.sub(r'cluster-id = "[\w-]{22}"', "cluster-id = ID", text)
     # The test machine's own disk may be nearly full.
-    text = re.sub(r"(?m)^(fine: .*|needs attention: fullest disk)$", "fine", text)
+    text = re.sub(r"(?m)^(fine: .*|fine, but needs attention: fullest disk)$", "fine", text)
     text = text.replace("needs attention: fullest disk, ", "needs attention: ")
     # Any of the probe's writes may be the first to fail.
     text = re.sub(r"(?s)failed .*(MESSAGE_SIZE_TOO_LARGE).*;", r"\1", text)

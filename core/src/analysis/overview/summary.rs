@@ -122,7 +122,7 @@ impl<'a> Problems<'a> {
     pub(crate) fn verdict(self, subject: &str, lines: &[OverviewLine]) -> String {
         match (self.count(), OverviewLine::attention(lines)) {
             (Some(count), _) => format!("findings: {count}"),
-            (None, Some(attention)) => attention,
+            (None, Some(attention)) => format!("fine, but {attention}"),
             (None, None) if self.findings.is_empty() => format!("fine: {subject}"),
             (None, None) => format!("fine, but see the info below: {subject}"),
         }
