@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
+from test_balance import GB, brokers_in, snapshot
 
 from podstripe import Canary, Topic, load
 
@@ -44,6 +45,30 @@ def test_a_listing_without_an_internal_topic_or_many_others_is_filtered(unlisted
         rows[:] = [it for it in rows if not it["partition"].startswith("deleted")]
         rows += [rows[0] | {"partition": f"{name}-0"} for name in unlisted]
     assert severities(load(BROKERS, DESCRIBE, log_dirs=logs).drain([3]))["PARTIAL_VIEW"] == "warning"
+
+
+@pytest.mark.parametrize(
+    ("listed", "unlisted", "is_fine"),
+    [
+        (["orders", "__consumer_offsets"], {"deleted": [1, 2, 3]}, True),
+        (["orders", "__consumer_offsets"], {"a": [1, 2], "b": [2, 3], "c": [1, 2]}, True),
+        (["orders", "__consumer_offsets"], {"a": [1, 2, 3], "b": [2, 3, 4]}, False),
+        (["orders"], {"a": [1, 2]}, False),
+        (["__transaction_state", "__consumer_offsets"], {"a": [1, 2]}, False),
+    ],
+)
+def test_leftover_logs_do_not_make_a_listing_with_internal_topics_partial(listed, unlisted, is_fine):
+    topics = {name: [(row, GB) for row in ([1, 2, 3], [4, 5, 6])] for name in listed}
+    facts = json.loads(snapshot(brokers_in("abcabc"), topics | {name: [(it, GB)] for name, it in unlisted.items()}))
+    text = "".join(
+        f"Topic: {name}\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n"
+        f"\tTopic: {name}\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n"
+        f"\tTopic: {name}\tPartition: 1\tLeader: 4\tReplicas: 4,5,6\tIsr: 4,5,6\n"
+        for name in listed
+    )
+    plan = load(facts["brokers"], text, log_dirs=facts["logDirs"]).drain([6])
+    assert ("PARTIAL_VIEW" not in severities(plan)) == is_fine
+    assert any(it.code == "LISTING_MAY_BE_PARTIAL" for it in plan.notes) == is_fine
 
 
 def test_preflight_takes_only_the_brokers_from_a_listing_of_one_topic():

@@ -50,7 +50,7 @@ def test_snapshots_of_every_version():
     texts += [path.read_text() for path in (ROOT / "tests/compat").glob("stored-*/cluster.json")]
     texts.append((ROOT / "tests/compat/snapshot-2.json").read_text())
     snapshots = [json.loads(text) for text in texts]
-    assert {snapshot["podstripeSnapshot"] for snapshot in snapshots} == {1, 2, 3}
+    assert {snapshot["podstripeSnapshot"] for snapshot in snapshots} == {1, 2, 3, 5}
     for snapshot in snapshots:
         SNAPSHOT.validate(snapshot)
 

@@ -66,12 +66,26 @@ impl ClusterModel<'_> {
         if let Some(topic) = topics.iter().find(|topic| !topic.shows_all_partitions()) {
             return Some(format!("the listing has only some partitions of {}", topic.name));
         }
-        // The logs of one topic, or of a tenth as many as are listed, are more likely left over from a deletion.
         let ordinary = topics.iter().filter(|topic| !is_internal(&topic.name)).count();
-        let are_few = unlisted.len() < ordinary && unlisted.len() <= (ordinary / 10).max(1);
-        let internal = unlisted.iter().find(|name| is_internal(name));
-        let name = if are_few { internal? } else { unlisted.first()? };
+        let mut doubtful = unlisted.to_vec();
+        // A filter rarely selects internal topics along with others. Beside such a listing, logs on too few brokers for
+        // any listed replication factor are what a deletion has left on the brokers that were down.
+        if 0 < ordinary && ordinary < topics.len() && !doubtful.is_empty() {
+            let factors = topics.iter().flat_map(|topic| &topic.partitions).map(|now| now.replicas.len());
+            let lowest = factors.min().unwrap_or(0);
+            doubtful.retain(|name| is_internal(name) || self.brokers_with_logs_of(name) >= lowest);
+        }
+        // So are, more likely than not, the logs of one topic or of a tenth as many as are listed.
+        let are_few =
+            ordinary > 0 && doubtful.len() < topics.len() && doubtful.len() <= (ordinary / 10).max(1);
+        let internal = doubtful.iter().find(|name| is_internal(name));
+        let name = if are_few { internal? } else { doubtful.first()? };
         Some(format!("the log directories hold topics that the listing lacks, such as {}", brief(name)))
+    }
+
+    fn brokers_with_logs_of(&self, topic: &str) -> usize {
+        let sizes = self.read_sizes().unwrap_or(&NO_SIZES);
+        sizes.logs_of(topic).iter().map(|log| sizes.broker_of(log)).collect::<BTreeSet<_>>().len()
     }
 
     /// Returns the topics that have logs, and that the listing lacks.
