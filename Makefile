@@ -1,4 +1,4 @@
-# CONTRIBUTING.md describes the targets. Each one builds what it needs, and none installs system packages.
+# `make help` lists the main targets, and CONTRIBUTING.md describes them. Each one builds what it needs, and none installs system packages.
 # Keep this file compatible with GNU make 3.81, which macOS ships.
 
 PYTHON ?= python3
@@ -18,7 +18,10 @@ export FIREFOX := $(or $(FIREFOX),$(shell command -v firefox-esr || command -v f
 .DEFAULT_GOAL := demo
 include tools/build.mk
 
-.PHONY: demo sandbox calculator console docs install-go install-jvm clean
+.PHONY: help demo sandbox calculator console docs install-go install-jvm clean
+
+help:
+	@cat tools/make-help.txt
 
 demo: python-quick
 	@$(BIN)/python examples/demo.py
@@ -55,7 +58,7 @@ clean:
 IN_PARALLEL := --no-print-directory --jobs=2 --keep-going $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 
 # Static checks and the compatibility check.
-.PHONY: check lint lint-rust lint-python lint-js lint-generated test-no-std test-compat generate public-api
+.PHONY: check lint lint-rust lint-python lint-js lint-generated test-no-std test-compat compare-release generate public-api
 
 # test-compat runs after lint, because both write rustdoc's JSON to the same file.
 check:
@@ -79,8 +82,8 @@ lint-rust: $(VENV)/check.group
 	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe --target-dir target/site-rust
 	$(BIN)/cargo-deny --locked check licenses bans sources
 
-PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/generate tools/install_wheel.py \
-  tools/test_features.py tools/test_need.py
+PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compare tools/compat tools/generate \
+  tools/install_wheel.py tools/suites.py tools/test_features.py tools/test_need.py tools/test_suites.py
 lint-python: $(VENV)/check.group npm-tools
 	$(BIN)/ruff check $(PYTHON_FOLDERS)
 	$(BIN)/ruff format --check $(PYTHON_FOLDERS)
@@ -101,6 +104,12 @@ test-no-std:
 # Fails if part of the released interface is gone or has changed.
 test-compat: python npm-tools
 	$(BIN)/python tools/compat/check.py
+
+# Runs the same jobs with a release and with the current code: make compare-release RELEASE=2de1e685 SEEDS="3 4"
+RELEASE := $(shell tail -n 1 tests/compat/releases.txt)
+SEEDS := 1 2
+compare-release: target/releases/$(RELEASE)/built python $(BUILT)/node-dev
+	$(BIN)/python tools/compare/compare.py target/releases/$(RELEASE) $(SEEDS)
 
 # Regenerates every committed file that is derived from the core's types or the command's help.
 generate: $(VENV)/check.group npm-tools public-api
@@ -154,56 +163,30 @@ DIR ?= tests/vectors
 test-vectors: python js $(BUILT)/conformance
 	@tests/conformance/run --basic "$(DIR)"
 
-# One test of each feature that needs Kafka, a browser, another host or a package manager.
-.PHONY: test-integration test-live test-built prepared installed test-browser test-calculator lint-go test-go \
-  test-jvm test-fleet test-readme test-packages test-npm-packages test-other-packages test-install test-source-install test-command \
-  live-suites beside-live-suites engines vectors kafka-diff kafka-live kafka-releases test-console test-sandbox
+# The rest of `.ci/run`: one pass with Kafka, Chromium and the installed packages. They need neither Go nor the JVM module.
+.PHONY: test-integration test-live test-built test-browser test-calculator test-command test-npm-packages kafka-diff-basic
 
 # Selects the live, fleet and packaging tests by their pytest markers. The default is all of them.
 MARKS :=
-QUICK := NATIVE=dev MARKS="not slow and not release"
+# The live tests run the command as a user has installed it.
+LIVE_TEST = $(WITH_INSTALLED) $(BIN)/pytest --disable-warnings --durations=20
 
 test-integration:
 	$(MAKE) test-live
 	$(MAKE) test-built
 
-# The live tests often wait, but their timeouts assume that a core is free when they need one. So only work without
-# timeouts runs beside them, at the lowest priority.
-test-live: prepared
-	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites $(QUICK) \
-	  BESIDE="packages $(BUILT)/console docs test-source-install lint-go test-go test-other-packages test-exhaustive-rust test-exhaustive-parity"
-	$(MAKE) test-console
+# Each command that changes a cluster, once.
+test-live: $(VENV)/test.group python python-installed js
+	@tools/need java
+	tools/npm-install tests/live/js
+	$(LIVE_TEST) -m landing $(SHARED_CLUSTER_TESTS)
 
 # The longest tests come first, so that both cores are busy until the end.
-test-built: prepared
-	$(MAKE) $(IN_PARALLEL) engines test-calculator test-jvm test-exhaustive-python test-install test-npm-packages test-browser \
-	  vectors kafka-diff test-readme test-fleet test-command $(QUICK) N=500
-
-live-suites:
-	$(MAKE) kafka-live
-	$(MAKE) test-sandbox
-	$(MAKE) kafka-releases
-
-beside-live-suites:
-	nice -n 19 $(MAKE) $(BESIDE)
-
-# Builds what the parallel targets share.
-prepared:
-	@tools/need rust python node java chromium
-	@tools/rust-target wasm32-unknown-unknown
-	$(MAKE) $(IN_PARALLEL) installed $(PORTABLE)
-
-GO := bindings-wasm/go examples/go tests/conformance/go
-installed:
-	@tools/need rust python node java chromium
-	$(MAKE) $(VENV)/integration.group
-	$(MAKE) $(VENV)/docs.group
-	$(MAKE) python js npm-tools
-	$(MAKE) python-installed
-	@tools/rust-src
-	for folder in examples/calculator examples/console tests/packaging/npm; do tools/npm-install $$folder || exit 1; done
-	tests/conformance/kafka/run classpath >/dev/null
-	for folder in $(GO); do tools/go -C $$folder mod download || exit 1; done
+test-built: $(VENV)/test.group python js npm-tools
+	@tools/need java chromium
+	for folder in examples/calculator tests/packaging/npm; do tools/npm-install $$folder || exit 1; done
+	$(MAKE) $(IN_PARALLEL) python-installed calculator-built NATIVE=dev
+	$(MAKE) $(IN_PARALLEL) test-calculator test-npm-packages test-browser kafka-diff-basic test-command NATIVE=dev N=500
 
 test-browser: js-release
 	@tools/need chromium
@@ -216,125 +199,24 @@ CALCULATOR_TEST = cd examples/calculator && CHROMIUM="$(or $(CALCULATOR_BROWSER)
 .PHONY: test-calculator-1 test-calculator-2
 test-calculator: test-calculator-1 test-calculator-2
 test-calculator-1 test-calculator-2: test-calculator-%: calculator-built python
-	@tools/need chromium firefox
-	$(CALCULATOR_TEST) --test-shard=$*/2 test/*.test.mjs
-
-STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
-lint-go: go
-	for folder in $(GO); do \
-	  test -z "$$(tools/go -C $$folder fmt .)" && tools/go -C $$folder vet . && tools/go -C $$folder run $(STATICCHECK) . || exit 1; \
-	done
-
-test-go: go
-	tools/go -C bindings-wasm/go test .
-
-test-jvm: jvm
-	mvn -q -B -f bindings-wasm/jvm/pom.xml surefire:test
-
-# Dask, Ray and the comparison with kafka-assigner.
-test-fleet: $(VENV)/integration.group python python-release
-	$(WITH_RELEASE) $(BIN)/pytest -q -m "integration$(if $(MARKS), and ($(MARKS)))" bindings-python/tests
-
-test-readme: $(VENV)/test.group python js go jvm
-	$(BIN)/pytest -q tests/readme
-
-test-packages: test-other-packages test-npm-packages
-
-# The Python package, the crates, the version and the type generators.
-test-other-packages: $(VENV)/test.group npm-tools python-release
-	$(BIN)/pytest -q -m "$(MARKS)" $(addprefix tests/packaging/test_,python.py crates.py new_field.py version.py)
+	@tools/need chromium
+	$(CALCULATOR_TEST) --test-shard=$*/2 $$(ls test/*.test.mjs | grep -v firefox)
 
 test-npm-packages: npm-tools npm-packages
 	@tools/need chromium
 	tests/packaging/npm/run
 
-# After test-jvm, because both use Maven's build folder.
-INSTALL_TESTS := tests/packaging/test_install.py tests/packaging/test_documented_installs.py
-test-install: $(VENV)/test.group packages go test-jvm
-	$(BIN)/pytest -q -m "$(MARKS)" --durations=5 $(INSTALL_TESTS) --deselect $(SOURCE_INSTALL)
-
-# The README's pip command. It reuses the development build, and so must not run while maturin packages that.
-SOURCE_INSTALL := tests/packaging/test_install.py::test_the_pip_command_of_the_readme
-test-source-install: $(VENV)/test.group $(if $(filter dev,$(NATIVE)),python-release)
-	$(BIN)/pytest -q $(SOURCE_INSTALL)
-
 # The examples of docs/commands.md, without constraints.txt: make test-command VERSIONS=lowest
 test-command: $(VENV)/test.group python python-installed
 	$(WITH_INSTALLED) $(BIN)/pytest -q tests/packaging/test_installed_command.py
 
-engines: js-release python-release go jvm $(BUILT)/conformance
-	@tools/need chromium
-
-# Runs all ten engines on the vectors of a folder: make vectors DIR=folder
-vectors: engines
-	@$(WITH_RELEASE) tests/conformance/run "$(DIR)"
-
-# Compares all engines with Kafka's jars on random cases: make kafka-diff N=100000 SEED=7
+# Compares the engines of `make test` with Kafka's jars on random cases.
 N ?= 5000
 SEED ?= 1
-kafka-diff: engines
-	@$(WITH_RELEASE) $(BIN)/python tests/conformance/python/kafka_diff.py "$(N)" "$(SEED)" target/kafka-diff
+kafka-diff-basic: python js $(BUILT)/conformance
+	@$(BIN)/python tests/conformance/python/kafka_diff.py "$(N)" "$(SEED)" target/kafka-diff --basic
 
-# The live tests run the command as a user has installed it.
-LIVE_TEST = $(WITH_INSTALLED) $(BIN)/pytest --disable-warnings --durations=20
-
-kafka-live: $(VENV)/test.group python python-installed js jvm
-	tools/npm-install tests/live/js
-	tools/node-current
-	cargo build -q -p podstripe-draws
-	$(LIVE_TEST) -m "$(MARKS)" tests/live $(addprefix --ignore tests/live/,console production long manual test_sandbox.py)
-
-# The tutorial and the guides. Each has its own cluster, which must not run beside that of the other tests.
-test-sandbox: $(VENV)/test.group python python-installed
-	@tools/need java
-	$(LIVE_TEST) -m "$(MARKS)" tests/live/test_sandbox.py tests/live/manual
-
-test-console: $(VENV)/test.group python jvm npm-tools $(BUILT)/console
-	@tools/need chromium
-	$(BIN)/pytest -q --disable-warnings tests/live/console
-
-# Secured clusters of older releases: make kafka-releases KAFKA_RELEASES=3.9.1-zookeeper
-# SELECT is an expression for pytest's -k.
-SELECT :=
-kafka-releases: $(VENV)/test.group python python-installed js
-	@tools/need java
-	tools/npm-install tests/live/js
-	$(LIVE_TEST) -m "$(MARKS)" -k "$(SELECT)" tests/live/production
-
-# Repetitions, older Kafka releases, long seeded runs, and the fully optimised wheel and addon.
-.PHONY: test-long test-slow test-rust-long recorded-runs test-calculator-long test-lowest test-peers
-
-test-long: prepared
-	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites MARKS=slow BESIDE="packages test-rust-long test-slow bench-memory"
-	$(MAKE) $(IN_PARALLEL) engines test-calculator-long test-browser test-fleet test-install vectors kafka-diff \
-	  MARKS="not release"
-	$(MAKE) test-peers test-lowest
-
-# The lowest versions that pyproject.toml allows: the examples, the tutorial, and the key stores of a secured cluster.
-test-lowest:
-	$(MAKE) test-command test-sandbox kafka-releases VERSIONS=lowest MARKS="not slow"
-
-# The newest releases of the npm packages' peers, in place of those in the lock file.
-test-peers: npm-tools npm-packages
-	@tools/need chromium
-	tests/packaging/npm/run --newest-peers
-
-# The long seeded runs use the development builds, for their overflow checks.
-test-rust-long:
-	LONG_TESTS=1 cargo test -q --test it -- --include-ignored
-
-# Compares `apply` and `deploy` with all digests in tests/recorded-runs. UPDATE=1 records them again.
-recorded-runs:
-	APPLY_RUNS=5000 cargo test -q --profile simulation --test it execute::recorded
-
-test-calculator-long: calculator-built python
-	@tools/need chromium
-	export LONG_TESTS=1 && $(CALCULATOR_TEST) --test-only $$(grep -l tier.mjs test/*.test.mjs)
-
-test-slow: $(VENV)/test.group python js
-	$(BIN)/pytest -q -m "slow and not integration" bindings-python/tests
-	$(BIN)/pytest -q -m slow tests/parity
-	$(BIN)/pytest -q -n auto -m slow tests/verdicts
+include tools/suites.mk
 
 # Live experiments, which together take hours. CLUSTERS_AT_ONCE clusters run side by side.
 .PHONY: kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
@@ -369,9 +251,11 @@ synthetic-soaks:
 RELEASE_PARTS := release-rust release-python release-npm release-hosts release-kafka release-list
 .PHONY: release-check $(RELEASE_PARTS) msrv test-bundlers test-wheels
 
+# GitHub runs the suites as jobs of their own, and passes an empty LONG.
+LONG := test-long
 release-check:
-	@tools/need rust python node java chromium musl mingw
-	for part in test-long $(RELEASE_PARTS); do $(MAKE) $$part || exit 1; done
+	@tools/need rust python node java chromium firefox musl mingw
+	for part in compare-release $(LONG) $(RELEASE_PARTS); do $(MAKE) $$part || exit 1; done
 
 release-rust: $(VENV)/test.group npm-tools msrv crates
 	$(BIN)/cargo-deny --locked check licenses bans sources

@@ -179,14 +179,24 @@ $(BUILT)/jvm: $(BUILT)/java-types bindings-wasm/jvm/pom.xml $(call tree,bindings
 	tools/jvm-build target/jvm
 	$(STAMP)
 
-# Test programs and the documentation site
+# Test programs, earlier releases and the documentation site
+
+# A release is built once, by its own Makefile. Only the packages are kept.
+target/releases/%/built:
+	@git rev-parse --quiet --verify "$*^{commit}" >/dev/null || \
+	  { echo "podstripe: this clone lacks the release $*: run 'git fetch --unshallow --tags'." >&2; exit 1; }
+	rm -rf $(@D) && mkdir -p $(@D)
+	git archive "$*" | tar -x -C $(@D)
+	env -u CARGO_TARGET_DIR -u MAKEFLAGS make -C $(@D) python target/built/node-dev
+	rm -rf $(@D)/target/debug
+	$(STAMP)
 
 $(BUILT)/conformance: $(CORE) $(call crate,tests/conformance)
 	cargo build -q -p podstripe-conformance
 	$(STAMP)
 
 PAGES := $(call tree,docs/*) $(wildcard *.md bindings-*/README.md bindings-wasm/*/README.md core/README.md core/*/README.md) \
-  $(wildcard internals/*.md tests/bench/*.md examples/go/*.go examples/java/*.java)
+  $(wildcard internals/*.md tests/README.md tools/README.md tests/bench/*.md examples/go/*.go examples/java/*.java)
 $(BUILT)/docs: $(PAGES) $(PYTHON_PACKAGE) $(BUILT)/calculator $(VENV)/docs.group $(VENV)/podstripe.built zensical.toml \
   tools/site/build $(wildcard tools/site/*.* tools/typedoc/*.json) $(call unless-exists,target/site)
 	tools/npm-install tools/typedoc

@@ -108,5 +108,5 @@ def test_every_licence_of_an_expression_must_be_allowed() -> None:
 def test_every_workflow_runs_make_on_a_node_that_the_live_tests_accept():
     root = Path(__file__).parents[1]
     needed = int(re.search(r"nodejs>=(\d+)", (root / "tools/node-current").read_text())[1])
-    workflows = "".join(path.read_text() for path in (root / ".github/workflows").glob("*.yml"))
+    workflows = "".join(path.read_text() for path in (root / ".github").rglob("*.yml"))
     assert min(map(int, re.findall(r"node-version: (\d+)", workflows))) >= needed

@@ -29,10 +29,9 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
-      - uses: actions/setup-python@v6
-        with: { python-version: "3.11" }
-      - uses: actions/setup-node@v5
-        with: { node-version: 22 }
-      - run: rustup toolchain install --no-self-update
-      # The Ubuntu image has a JDK, Maven, Chromium and Firefox.
+      - uses: ./.github/actions/setup
       - run: make ${{ matrix.target }}
+
+  suites:
+    uses: ./.github/workflows/suites.yml
+    with: { when: pull-request }

@@ -18,32 +18,34 @@ jobs:
   ci:
     uses: ./.github/workflows/ci.yml
 
-  # This job runs third-party build scripts and tests, so it cannot request a publishing token.
+  nightly:
+    uses: ./.github/workflows/suites.yml
+    with: { when: nightly }
+
+  # The rest of `make release-check`, whose suites run in the two jobs above. All of it would come close to GitHub's limit
+  # of six hours. This job runs third-party build scripts and tests, so it cannot request a publishing token.
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
+      # The comparison builds the last release from the history.
       - uses: actions/checkout@v5
-        with: { persist-credentials: false }
+        with: { persist-credentials: false, fetch-depth: 0 }
       - name: Check the tag against the version and the changelog
         if: github.event_name == 'push'
         run: tools/check-tag "$GITHUB_REF_NAME"
-      - uses: actions/setup-python@v6
-        with: { python-version: "3.11" }
-      - uses: actions/setup-node@v5
-        with: { node-version: 22, package-manager-cache: false }
-      - run: rustup toolchain install --no-self-update
+      - uses: ./.github/actions/setup
       - run: |
           sudo apt-get update -q
           sudo apt-get install -q -y --no-install-recommends musl gcc-mingw-w64-x86-64-win32
-      - run: make release-check
+      - run: make release-check LONG=
       - uses: actions/upload-artifact@v7
         with: { name: packages, path: dist/publish, if-no-files-found: error }
 
   # Each job below skips what is already published, so it can be run again after a partial upload.
   pypi:
     if: github.event_name == 'push'
-    needs: [ci, build]
+    needs: [ci, nightly, build]
     runs-on: ubuntu-latest
     environment: release
     permissions: { id-token: write }
@@ -55,7 +57,7 @@ jobs:
 
   npm:
     if: github.event_name == 'push'
-    needs: [ci, build]
+    needs: [ci, nightly, build]
     runs-on: ubuntu-latest
     environment: release
     permissions: { id-token: write }
@@ -75,7 +77,7 @@ jobs:
   # Cargo cannot upload an existing archive. It packs the same commit again, and the build job has compiled that package.
   crates:
     if: github.event_name == 'push'
-    needs: [ci, build]
+    needs: [ci, nightly, build]
     runs-on: ubuntu-latest
     environment: release
     permissions: { contents: read, id-token: write }

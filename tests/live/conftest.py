@@ -22,7 +22,10 @@ from shell import Shell
 
 
 @pytest.fixture(scope="session")
-def cluster(tmp_path_factory) -> Iterator[Cluster]:
+def cluster(request, tmp_path_factory) -> Iterator[Cluster]:
+    # podstripe's assignor needs the JVM module, which takes minutes to build.
+    is_stock = all(item.get_closest_marker("landing") for item in request.session.items)
+    overrides = {"group.consumer.assignors": "uniform,range"} if is_stock else {}
     # As for Ctrl-C: what is below ends the cluster then too.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     # A background job ignores SIGINT. Without a handler here, the commands under test would ignore it too.
@@ -31,7 +34,7 @@ def cluster(tmp_path_factory) -> Iterator[Cluster]:
         # Clusters that start together on a small machine miss their deadlines.
         with open(tmp_path_factory.getbasetemp().parent / "cluster.lock", "w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            cluster = stack.enter_context(Cluster())
+            cluster = stack.enter_context(Cluster(overrides))
             # The tests begin once the clusters that wait for the lock have started too.
             for _ in range(int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", 1)) - 1):
                 fcntl.flock(lock, fcntl.LOCK_UN)

@@ -109,6 +109,7 @@ def test_validate_agrees_with_the_controller(shell):
         assert any(words in reason for reason in reasons), words
 
 
+@pytest.mark.landing
 def test_a_file_is_the_desired_state(shell, admin):
     def write(declared):
         (shell.folder / "topics.json").write_text(json.dumps(declared))

@@ -1,4 +1,4 @@
-"""Deployments that go wrong. test_walk.py has the one that succeeds."""
+"""Deployments that go wrong. test_deploy_log.py and the tutorial have those that succeed."""
 
 import json
 import re
@@ -70,7 +70,7 @@ def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
 @pytest.mark.parametrize(
     "name",
     [
-        "denies-clients",
+        pytest.param("denies-clients", marks=pytest.mark.landing),
         pytest.param("closed-port", marks=pytest.mark.slow),
         pytest.param("one-in-five", marks=pytest.mark.slow),
         pytest.param("one-client-writes", marks=pytest.mark.slow),
@@ -109,6 +109,7 @@ def test_a_second_call_notices_a_canary_that_restarted_and_got_its_leaders_back(
     assert step["remaining"] == [1, 2, 3]
 
 
+@pytest.mark.landing
 def test_the_probe_is_a_gate_on_its_own_and_its_topic_is_no_violation(shell):
     shell.create_isolated("orders")
     cluster, reports = shell.cluster, []

@@ -22,6 +22,7 @@ AUTO_CREATE = {"auto.create.topics.enable": "true", "num.partitions": "10", "def
 TEN = ["stable"] * 9 + ["canary"]
 
 
+@pytest.mark.landing
 def test_created_and_grown_topics_come_under_the_rule_once_every_broker_is_up(shell: Shell) -> None:
     cluster, bootstrap, enforcing = shell.cluster, shell.cluster.bootstrap, command(shell)
     create(shell, "grown", "1:2:3")

@@ -112,7 +112,10 @@ def statuses(creation):
     return [it["status"] for it in creation["topics"]]
 
 
-@pytest.mark.parametrize("client", [CURRENT, KAFKAJS, pytest.param(PLATFORMATIC, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "client",
+    [CURRENT, pytest.param(KAFKAJS, marks=pytest.mark.landing), pytest.param(PLATFORMATIC, marks=pytest.mark.slow)],
+)
 def test_create_follows_the_published_rule_and_reports_each_topic(shell, client):
     def run(*calls, consumer=client == KAFKAJS):
         return in_node(client, shell.cluster.bootstrap, *calls, consumer=consumer)

@@ -56,6 +56,7 @@ def codes(printed):
     return {finding["code"] for finding in json.loads(printed.splitlines()[-1])["findings"]}
 
 
+@pytest.mark.landing
 def test_a_second_operator_keeps_the_rule_without_any_file(shell, admin):
     assert pods_of(shell, TOPIC) == ["stable"]
     create(shell, "new", "4:2")

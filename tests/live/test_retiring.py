@@ -32,7 +32,7 @@ def shell(shell):
         apply(shell, "internal.json")
 
 
-@pytest.mark.parametrize("record", ["topic", "setting"])
+@pytest.mark.parametrize("record", [pytest.param("topic", marks=pytest.mark.landing), "setting"])
 def test_two_brokers_that_are_retired_in_turn_stay_empty(shell, record):
     retiring = []
     for broker in (1, 5):

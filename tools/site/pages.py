@@ -24,6 +24,8 @@ OTHERS = {
     "CONTRIBUTING.md": "contributing.md",
     "ARCHITECTURE.md": "architecture.md",
     "SECURITY.md": "security.md",
+    "tests/README.md": "tests.md",
+    "tools/README.md": "tools.md",
     "tests/conformance/kafka/README.md": "oracle.md",
     "bindings-wasm/portable/README.md": "portable.md",
     "bindings-wasm/go/README.md": "go.md",

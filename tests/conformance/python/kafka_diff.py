@@ -1,5 +1,6 @@
-"""Random cases answered by Kafka's own classes, held against every engine: kafka_diff.py COUNT SEED FOLDER.
+"""Random cases answered by Kafka's own classes, held against every engine: kafka_diff.py COUNT SEED FOLDER [--basic].
 
+`--basic` leaves out the same engines as in tests/conformance/run.
 The cases of each kind stand in a file of FOLDER. Prints for each kind how many there are, how many of them an engine
 answered otherwise, and how long Kafka and the engines took; the smallest that failed; and `K mismatches`. Fails if K is
 not 0.
@@ -63,7 +64,7 @@ def main() -> int:
     pending: dict[str, str] = {}
     took_all = 0.0
     try:
-        for line, took in lines(CONFORMANCE / "run", folder):
+        for line, took in lines(CONFORMANCE / "run", *sys.argv[4:], folder):
             took_all += took
             if (one := re.match(r"FAILED (\S+): (.*)", line)) is not None:
                 pending[one[1]] = one[2][:LONGEST]
