@@ -53,6 +53,12 @@ def test_a_file_that_only_a_person_can_judge_is_ignored_by_name(place, folder, p
     assert any("docs/catalog.yaml" in it["message"] for it in placed["notes"])
 
 
+def test_a_file_that_is_named_by_itself_is_never_ignored(place, folder):
+    options = ("--topics-file", folder, "--ignore-file", "team", "--partitions", 2, "--replication-factor", 3, "--json")
+    for more, expected in (((), ["orders"]), (("--topics-file", folder / "team/new.json"), ["orders", "new"])):
+        assert [it["name"] for it in json.loads(place(*options, *more).out)["topics"]] == expected
+
+
 def test_an_ignored_file_is_not_read_and_may_be_part_of_a_kustomization(folder):
     (folder / "dump.json").write_bytes(b"\xff\x00")
     (folder / "kustomization.yaml").write_text("resources: [orders.yaml, team/new.json, dump.json]\n")

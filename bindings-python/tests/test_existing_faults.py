@@ -55,6 +55,13 @@ def test_a_drain_or_a_demotion_is_fine_in_kafkas_format(seed, racks):
         assert problems(cluster.validate(planned.to_reassignment_json())) == {}
 
 
+def test_a_drain_in_kafkas_format_may_keep_the_replicas_in_their_rack():
+    rows = [[1 + at % 3, 4 + at // 3 % 6] for at in range(54)] + [[4 + at % 3, 7 + at // 3 % 3] for at in range(27)]
+    cluster = cluster_of("aaabbbccc", {"t": [(row, GB) for row in rows]})
+    shared = [[2 + at // 3 % 2 if id == 1 else id for id in row] for at, row in enumerate(rows)]
+    assert codes(cluster.validate(plan_of(t=shared)))["REPLICA_SKEW"] == "info"
+
+
 def test_a_plan_that_piles_up_leaders_or_replicas_still_fails():
     topics = stock("abcabc", [60])
     cluster = cluster_of("abcabc", topics)
@@ -62,6 +69,14 @@ def test_a_plan_that_piles_up_leaders_or_replicas_still_fails():
     assert problems(cluster.validate(plan_of(t0=led_by_one))) == {"LEADER_SKEW": "warning"}
     on_half = [[1, 2, 3], [2, 3, 1], [3, 1, 2]] * 20
     assert problems(cluster.validate(plan_of(t0=on_half)))["REPLICA_SKEW"] == "warning"
+
+
+def test_a_plan_that_gives_all_that_a_broker_had_to_one_other_fails():
+    topics = stock("aaabbbccc", [90])
+    replaced = [[2 if id == 1 else id for id in replicas] for replicas, _ in topics["t0"]]
+    assert problems(cluster_of("aaabbbccc", topics).validate(plan_of(t0=replaced)))["REPLICA_SKEW"] == "warning"
+    cluster = cluster_of("abc", {"t": [(row, GB) for row in [[1, 2, 3], [2, 3, 1], [3, 1, 2]] * 30]})
+    assert problems(cluster.validate(plan_of(t=[[2, 3, 1], [2, 3, 1], [3, 1, 2]] * 30))) == {"LEADER_SKEW": "warning"}
 
 
 def test_a_plan_that_makes_another_broker_busier_than_the_busiest_fails():

@@ -52,7 +52,8 @@ def test_a_plan_that_is_older_than_a_retirement_does_not_end_it():
     cluster = cluster_of(RACKS + "ab", TOPICS, drained=[10])
     step = first_step(cluster, plan)
     assert records(step) == [] and retiring(cluster.after(plan)) == [10]
-    assert [it.message for it in said(step, "DRAINED_BROKER")] == ["new replicas go to broker 10, which is retiring"]
+    [finding] = said(step, "DRAINED_BROKER")
+    assert "broker 10, which is retiring; the plan does not end the retirement" in finding.message
 
 
 def test_a_plan_with_another_goal_does_not_end_a_retirement():

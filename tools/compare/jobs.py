@@ -60,9 +60,10 @@ NEIGHBOURS = {
 
 
 def calls(scenario: Scenario) -> Iterator[Job]:
-    """Yields methods of a loaded cluster, with their options as JavaScript spells them."""
-    for method in ("audit", "elect", "preflight", "recommend", "rollout"):
+    """Yields methods of a loaded cluster, with their arguments and options as JavaScript spells them."""
+    for method in ("audit", "preflight", "recommend", "rollout"):
         yield {"method": method, "options": {}}
+    yield {"method": "elect", "arguments": [None], "options": {}}
     yield {"method": "blastRadius", "options": {"brokerIds": [1]}}
     yield from planners(scenario)
 
@@ -70,7 +71,7 @@ def calls(scenario: Scenario) -> Iterator[Job]:
 def planners(scenario: Scenario) -> Iterator[Job]:
     """Yields the calls that return a plan."""
     yield {"method": "balanceLeaders", "options": {"brokerIds": [2]}}
-    yield {"method": "changeReplicationFactor", "options": {"topics": [LARGE_TOPIC], "replicationFactor": 4}}
+    yield {"method": "changeReplicationFactor", "arguments": [4], "options": {"topics": [LARGE_TOPIC]}}
     yield {"method": "drain", "options": {"brokerIds": [3]}}
     yield {"method": "fill", "options": {"brokerIds": [max(scenario.rack_of)]}}
     yield {"method": "isolate" if scenario.canaries else "fix", "options": {}}
@@ -115,7 +116,8 @@ def on_clusters(clusters: dict[str, Scenario]) -> Iterator[Job]:
             yield command(f"{line.format(last=max(scenario.rack_of))} --snapshot {cluster} --json")
         for call in calls(scenario):
             for kind in ("python", "node"):
-                name = f"{kind}: load({cluster}).{call['method']}({json.dumps(call['options'])})"
+                given = ", ".join(map(json.dumps, [*call.get("arguments", ()), call["options"]]))
+                name = f"{kind}: load({cluster}).{call['method']}({given})"
                 yield {"kind": kind, "name": name, "cluster": cluster, **call}
     for name in NEIGHBOURS:
         options = "--seed 1 --fail-on warning --json"

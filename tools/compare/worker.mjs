@@ -12,10 +12,10 @@ const [folder, jobs, replies] = process.argv.slice(2);
 const entry = createRequire(`${folder}/package.json`).resolve("podstripe-node");
 const { load, PlacementError } = await import(pathToFileURL(entry).href);
 
-/** @param {{ cluster: string, method: string, options: Record<string, unknown> }} job */
-function run({ cluster, method, options }) {
+/** @param {{ cluster: string, method: string, arguments?: unknown[], options: Record<string, unknown> }} job */
+function run({ cluster, method, arguments: positional = [], options }) {
   try {
-    return { output: JSON.stringify(load(readFileSync(cluster, "utf8"))[method](options)) };
+    return { output: JSON.stringify(load(readFileSync(cluster, "utf8"))[method](...positional, options)) };
   } catch (error) {
     return { code: error instanceof PlacementError ? undefined : CRASHED, error: String(error) };
   }

@@ -68,7 +68,7 @@ def snake_case(name: str) -> str:
 def call(job: Job) -> Any:
     """Calls a method of a cluster."""
     options = {snake_case(name): value for name, value in job["options"].items()}
-    return getattr(loaded(job["cluster"]), snake_case(job["method"]))(**options)
+    return getattr(loaded(job["cluster"]), snake_case(job["method"]))(*job.get("arguments", ()), **options)
 
 
 def first_step(cluster: str, plan: str) -> podstripe.ApplyStep:

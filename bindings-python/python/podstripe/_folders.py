@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from errno import ENOENT
 from os import PathLike, fsdecode
+from os.path import abspath
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -37,7 +38,9 @@ def files_in(folder: Path, ignore: Iterable[str] = ()) -> list[Found]:
 def _matches(path: Path, folder: Path, patterns: list[str]) -> bool:
     """Returns whether a pattern matches the end of a file's path, or that of a subfolder which holds it."""
     candidates = [path, *(parent for parent in path.parents if folder in parent.parents)]
-    return any(candidate.absolute().match(pattern) for candidate in candidates for pattern in patterns)
+    # The pattern may be absolute, or spell the folder as it was given.
+    candidates += [Path(abspath(candidate)) for candidate in candidates]
+    return any(candidate.match(pattern) for candidate in candidates for pattern in patterns)
 
 
 def topics_in(folder: str | PathLike[str], *, ignore: str | Iterable[str] = ()) -> list[Any]:

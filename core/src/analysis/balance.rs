@@ -275,6 +275,16 @@ impl<'j> SetCount<'j> {
         self.preferred_leaders(|id| judge.takes_leaders(id)).is_skewed()
     }
 
+    /// Returns the broker that is furthest above its share of the preferred leaders or of the replicas.
+    pub(super) fn busiest(&self, code: FindingCode, judge: &Judge<'_>, set: usize) -> Option<Portion> {
+        let portions = if code == FindingCode::LeaderSkew {
+            self.leader_portions(judge)
+        } else {
+            self.replica_portions(judge, set)
+        };
+        portions.into_iter().max_by_key(|it| it.ratio())
+    }
+
     /// Returns the skews of preferred leaders and of replicas.
     pub(super) fn skews(&self, judge: &Judge<'_>, set: usize) -> impl Iterator<Item = Skew> {
         [

@@ -30,12 +30,12 @@ pub(super) fn refilled(
     let ids = receiving(&known.retiring().iter().copied().collect(), moves, topics, known);
     if !ids.is_empty() {
         let outcome = if implied_goal(moves, topics, known.retiring(), goal).is_some() {
-            "; no other broker gets any, so the plan ends the retirement"
+            "no other broker gets any, so the plan ends the retirement"
         } else {
-            ""
+            "the plan does not end the retirement, but fill would"
         };
         let message =
-            format!("new replicas go to {}, which {} retiring{outcome}", named(&ids), are(ids.len()));
+            format!("new replicas go to {}, which {} retiring; {outcome}", named(&ids), are(ids.len()));
         findings.push(Finding::new(FindingCode::DrainedBroker, Severity::Info, message).with_brokers(ids));
     }
     if !goal.restores.is_empty() {

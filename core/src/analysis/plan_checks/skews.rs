@@ -7,6 +7,7 @@ use crate::{
     analysis::{
         Finding, FindingCode, Judge, Ledger, Severity,
         balance::{SetCount, Skew},
+        fair_share::tolerance::{FAIR, FAR_ABOVE},
         skew_bytes::SetBytes,
     },
     cluster::BrokerId,
@@ -130,12 +131,12 @@ impl Carried<'_> {
         if ids.is_empty() {
             return None;
         }
-        let without_relieved = judge.reviewing(&relieved);
-        let among_others = self.after.skews(&without_relieved, set).find(|it| it.code == skew.code);
-        if among_others.is_some_and(|it| self.worsens(&it, judge, set)) {
-            return None;
-        }
-        Some(format!("this follows from relieving {}", named(ids)))
+        // The other brokers must share what they take over, or be no more uneven than before.
+        let busiest = self.after.busiest(skew.code, &judge.reviewing(&relieved), set)?;
+        let before = self.before.busiest(skew.code, judge, set)?;
+        let is_shared = i128::from(busiest.ratio()) <= FAR_ABOVE || busiest.ratio() <= before.ratio();
+        let is_excused = is_shared || is_shared_within_rack(skew, &relieved.empties, judge);
+        is_excused.then(|| format!("this follows from relieving {}", named(ids)))
     }
 
     /// Returns whether the plan adds to the most loaded broker, and takes it further above its share than any broker is now.
@@ -160,4 +161,21 @@ impl Carried<'_> {
         }
         if relieved.len() < others { relieved } else { Vec::new() }
     }
+}
+
+/// Returns whether the broker with the most replicas is in the rack of an emptied one, and has about as many as its neighbours.
+///
+/// A drain keeps most replicas in their rack, even those that another rack could take.
+fn is_shared_within_rack(skew: &Skew, emptied: &[BrokerId], judge: &Judge<'_>) -> bool {
+    let is_neighbour = |id: BrokerId| judge.rack_number(id) == judge.rack_number(skew.most.broker);
+    if skew.code != FindingCode::ReplicaSkew || !emptied.iter().any(|id| is_neighbour(*id)) {
+        return false;
+    }
+    let (mut brokers, mut replicas) = (0, 0);
+    for portion in skew.portions.iter().filter(|it| is_neighbour(it.broker) && !emptied.contains(&it.broker))
+    {
+        brokers += 1;
+        replicas += i128::from(portion.count);
+    }
+    i128::from(skew.most.count) * brokers * FAIR <= replicas * FAR_ABOVE
 }

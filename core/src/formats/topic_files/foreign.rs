@@ -15,13 +15,18 @@ use crate::{
 
 /// The names of the files and folders that usually list other things.
 const OTHER_LISTS: &str = "users acls teams owners schemas connectors consumers groups quotas clusters";
-/// The names of the files that hold other things as often as the topics of a business domain.
-const DOMAINS: &str = "user users services connector consumer quota cluster";
-/// The names of the files whose items only use the topics that they list.
-const CLIENTS: &str = "acl acls connector connectors consumer consumers groups quota quotas";
+/// The names of the files that show by themselves that their items are not topics. Others, such as `users.yaml` and
+/// `api-quotas.yaml`, may as well hold the topics of a business domain.
+const TELLING_NAMES: &str =
+    "acl acls team teams owner owners schemas connectors consumers groups quotas clusters";
+/// The names of more files that may hold other things.
+const POSSIBLE_LISTS: &str = "services roles cluster connector consumer quota";
+/// The fields that settle the question in all those files.
+const TELLING_FIELDS: &str = "authentication role groupid bootstrap bootstrapservers port repo producerbyterate \
+    consumerbyterate requestpercentage";
 /// The words that are common in the names of topics, and rare in those of other things.
-const TOPIC_WORDS: &str =
-    "topic topics event events command commands changelog dlq dlt retry created updated changed deleted";
+const TOPIC_WORDS: &str = "topic topics event events command commands messages requests responses updates offsets \
+    changelog dlq dlt retry created updated changed deleted";
 /// The fields that no topic has: those of charts, containers, playbooks, accounts, ACLs, connectors and npm packages.
 const OTHER_FIELDS: &str =
     "apiversion image hosts password patterntype connectorclass devdependencies lockfileversion";
@@ -50,11 +55,14 @@ fn has_other_shape(key: &str, value: &Value) -> bool {
     }
 }
 
+/// Returns whether a text has only the characters of a topic's name, unlike an email address or a pattern.
+pub(super) fn could_name_topic(text: &str) -> bool {
+    text.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it))
+}
+
 /// Returns whether a name reads like a topic's, as `user-created` and `billing.invoices.v1` do.
 fn sounds_like_topic(name: &str) -> bool {
-    // An email address or a principal cannot name a topic.
-    let is_legal = name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it));
-    is_legal
+    could_name_topic(name)
         && (name.contains('.') || words(name).split_whitespace().any(|word| is_one_of(word, TOPIC_WORDS)))
 }
 
@@ -81,11 +89,6 @@ impl Origin<'_> {
         self.ends_in(OTHER_LISTS) || is_one_of(self.stem(), "user acl team owner")
     }
 
-    /// Returns whether the name of the file suggests that it lists the clients of topics.
-    pub(super) fn lists_clients(self) -> bool {
-        self.ends_in(CLIENTS)
-    }
-
     fn ends_in(self, names: &str) -> bool {
         words(self.stem()).split_whitespace().next_back().is_some_and(|word| is_one_of(word, names))
     }
@@ -96,26 +99,24 @@ impl Origin<'_> {
     fn is_listed_thing(self, name: Option<&str>, thing: &Value) -> bool {
         let name =
             if let Value::Text(text) = thing { Some(text.as_str()) } else { thing.text_at("name").or(name) };
-        let has_setting =
-            has_topic_field(thing) || has(thing, Meaning::Factor) || has(thing, Meaning::ExpectedBytes);
-        let is_about_topic = thing.at("topic").is_some() && !self.lists_clients();
-        if has_setting || is_about_topic || name == Some(self.stem()) {
+        if has_topic_field(thing) {
             return false;
         }
-        let is_domain = self.ends_in(DOMAINS);
-        let has_own_field =
-            has(thing, Meaning::Unknown) || self.lists_others() && has_any(thing, SHARED_FIELDS);
-        if name.is_some_and(sounds_like_topic) {
-            // A consumer or a schema is often named after its topic.
-            has_own_field && !is_domain
-        } else {
-            has_own_field || !is_domain
+        if has_any(thing, TELLING_FIELDS) || self.stem() == "roles" && has_any(thing, "permissions") {
+            return true;
         }
+        let may_be_topic = has(thing, Meaning::Factor)
+            || has(thing, Meaning::ExpectedBytes)
+            // A consumer or a schema names the topic that it is for, beside its own name.
+            || name.is_none() && thing.at("topic").is_some()
+            || name.is_some_and(|name| name == self.stem() || sounds_like_topic(name));
+        let is_account = self.ends_in("user users") && has_any(thing, SHARED_FIELDS);
+        !may_be_topic && (is_one_of(self.stem(), TELLING_NAMES) || is_account)
     }
 
     /// Returns whether the name of the file shows that a value is another thing, or a map of other things by name.
     fn is_foreign_by_name(self, value: &Value) -> bool {
-        let may_list_others = self.lists_others() || is_one_of(self.stem(), DOMAINS);
+        let may_list_others = self.lists_others() || is_one_of(self.stem(), POSSIBLE_LISTS);
         if !may_list_others || mentions(self.file(), "topic") {
             return false;
         }

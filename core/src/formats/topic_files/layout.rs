@@ -148,16 +148,13 @@ impl Origin<'_> {
             if *key == "items" && !items.iter().any(|(_, it)| self.is_topic(it.value())) {
                 return Ok(Layout::List(*topics));
             }
-            let is_client = self.lists_clients()
-                && has(value, Meaning::Name)
-                && !has_counts
-                && !items.iter().any(|(_, it)| is_nested(it.value()));
-            if !is_mention && !is_client {
-                if has_only_names && self.lists_others() && !has_counts && has(value, Meaning::Name) {
-                    return Ok(Layout::Owned(*topics));
-                }
+            if !is_mention {
                 if has_only_names && (has(value, Meaning::Unknown) || self.lists_others()) {
-                    self.require_topics(&[*field])?;
+                    let is_owner = self.lists_others() && has(value, Meaning::Name) && !has_counts;
+                    match self.require_topics(&[*field]) {
+                        Err(_) if is_owner => return Ok(Layout::Owned(*topics)),
+                        result => result?,
+                    }
                 }
                 return Ok(Layout::Keyed(*topics));
             }

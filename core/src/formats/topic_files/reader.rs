@@ -9,7 +9,7 @@ use alloc::{
 
 use super::{
     declared::Declared,
-    foreign::unclear,
+    foreign::{could_name_topic, unclear},
     kustomize::{Kustomizations, normalized},
     layout::{CONVERT, Layout, Origin, children, is_resource},
     resources::{strimzi_from, topicctl_from},
@@ -183,7 +183,9 @@ impl TopicFiles {
             Layout::Owned(topics) => {
                 for (_, name) in children(&topics) {
                     let text = name.text("a topic's name", MAX_NAME_BYTES)?;
-                    self.owned.entry(text.into()).or_insert_with(|| unclear(&name));
+                    if could_name_topic(text) {
+                        self.owned.entry(text.into()).or_insert_with(|| unclear(&name));
+                    }
                 }
                 self.skipped_files.extend(origin.path.map(Into::into));
                 return Ok(());

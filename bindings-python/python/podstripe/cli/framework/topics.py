@@ -109,7 +109,9 @@ class NewTopics:
             except OSError as error:
                 raise CommandError(f"--topics-file {error.filename}: {error.strerror}") from error
             for it in found:
-                if it.path not in seen:
+                # A file that is named by itself is read, even if a pattern matches it.
+                is_read_later = it.is_ignored and it.path in (self.topics_file or ())
+                if it.path not in seen and not is_read_later:
                     text = run.read(f"topics[{len(seen)}]", "--topics-file", it.path if it.is_read else None, reader)
                     seen.add(it.path)
                     yield in_folder(it, text) if is_folder else text
