@@ -10,9 +10,6 @@ use alloc::{
     vec::Vec,
 };
 
-/// Ends the warning about two new topics whose names differ only in `.` and `_`.
-pub(crate) const COLLISION_IN_PLAN: &str = "in this plan, so Kafka may reject the later one";
-
 use super::{
     change::Known,
     config_values::{intended_name, is_redpanda_value, malformed_value},
@@ -31,6 +28,9 @@ use crate::{
         Unplaced, repeated,
     },
 };
+
+/// Ends the warning about two new topics whose names differ only in `.` and `_`.
+pub(crate) const COLLISION_IN_PLAN: &str = "in this plan, so Kafka may reject the later one";
 
 /// The new partitions of one topic.
 #[derive(Clone, Copy)]

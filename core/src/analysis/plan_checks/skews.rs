@@ -121,7 +121,7 @@ impl Carried<'_> {
         if !self.worsens(skew, judge, set) {
             return Some("the plan does not make the balance worse".into());
         }
-        // A drain or a demotion in Kafka's format states no goal, so the brokers that it relieves are compared too.
+        // A drain or a demotion in Kafka's format states no goal, so the skew was measured against the brokers that it relieves.
         let relieved = PlanGoal {
             empties: self.relieved(FindingCode::ReplicaSkew),
             demotes: self.relieved(FindingCode::LeaderSkew),
@@ -149,7 +149,7 @@ impl Carried<'_> {
 
     /// Returns the brokers that keep under a quarter of their replicas or leaders, such as those of internal topics.
     ///
-    /// Returns none if that is true of half of the brokers, because such a plan piles the load on the others.
+    /// Returns none if that is true of half of the brokers or more, because such a plan piles the load on the others.
     fn relieved(&self, code: FindingCode) -> Vec<BrokerId> {
         let (mut relieved, mut others) = (Vec::new(), 0);
         for ((id, before), (_, after)) in self.before.counts(code).zip(self.after.counts(code)) {

@@ -75,7 +75,7 @@ impl ClusterModel<'_> {
             let lowest = factors.min().unwrap_or(0);
             doubtful.retain(|name| is_internal(name) || self.brokers_with_logs_of(name) >= lowest);
         }
-        // So are, more likely than not, the logs of one topic or of a tenth as many as are listed.
+        // The logs of one topic, or of a tenth as many as are listed, are also more likely left over from a deletion.
         let are_few =
             ordinary > 0 && doubtful.len() < topics.len() && doubtful.len() <= (ordinary / 10).max(1);
         let internal = doubtful.iter().find(|name| is_internal(name));
