@@ -196,11 +196,15 @@ test-browser: js-release
 # The two halves are separate targets, so that make can run them side by side.
 CALCULATOR_TEST = cd examples/calculator && CHROMIUM="$(or $(CALCULATOR_BROWSER),$(CHROMIUM))" \
   node --test --test-reporter=spec --test-concurrency=1
+# The files that `make suite-calculator` runs instead.
+CALCULATOR_MATRICES := $(patsubst %,test/%.test.mjs,access edits large pasted)
+CALCULATOR_FILES := $(filter-out $(CALCULATOR_MATRICES) test/firefox.test.mjs,\
+  $(patsubst examples/calculator/%,%,$(wildcard examples/calculator/test/*.test.mjs)))
 .PHONY: test-calculator-1 test-calculator-2
 test-calculator: test-calculator-1 test-calculator-2
 test-calculator-1 test-calculator-2: test-calculator-%: calculator-built python
 	@tools/need chromium
-	$(CALCULATOR_TEST) --test-shard=$*/2 $$(ls test/*.test.mjs | grep -v firefox)
+	$(CALCULATOR_TEST) --test-shard=$*/2 $(sort $(CALCULATOR_FILES))
 
 test-npm-packages: npm-tools npm-packages
 	@tools/need chromium

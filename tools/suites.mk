@@ -11,7 +11,8 @@ test-changed:
 	@$(PYTHON) tools/suites.py --changed-since "$(BASE)" $(if $(LIST),--list)
 
 # The suites of each pull request. They package the development builds of the wheel and the addon.
-.PHONY: suite-exhaustive suite-hosts suite-fleet suite-firefox suite-manual suite-installs suite-live suite-tutorial suite-secured
+.PHONY: suite-exhaustive suite-hosts suite-fleet suite-calculator suite-firefox suite-manual suite-installs suite-live \
+  suite-tutorial suite-secured
 QUICK := NATIVE=dev MARKS="not slow and not release"
 
 suite-exhaustive: $(VENV)/test.group python js
@@ -22,6 +23,10 @@ suite-hosts: prepared
 
 suite-fleet:
 	$(MAKE) test-fleet $(QUICK)
+
+suite-calculator: calculator-built python
+	@tools/need chromium
+	$(CALCULATOR_TEST) $(CALCULATOR_MATRICES)
 
 suite-firefox: calculator-built python
 	@tools/need chromium firefox
