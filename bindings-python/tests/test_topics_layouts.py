@@ -364,6 +364,18 @@ def test_a_file_that_is_named_after_other_things_is_skipped_with_a_note(name, te
     assert f"have no topics: topics/{name}" in notes(files)
 
 
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("teams.yaml", "- {name: order-events, replicas: 3, repo: shop}"),
+        ("teams.yaml", "- {name: payments, topics: ['${env}.orders']}"),
+    ],
+)
+def test_such_a_file_is_not_skipped_if_it_may_declare_a_topic(name, text):
+    with pytest.raises(PlacementError, match="it is unclear whether this declares topics"):
+        declared([*folder(events_yaml=EVENTS), {"path_in_folder": f"topics/{name}", "text": text}])
+
+
 USER = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata: {name: app}"
 RENAMED = resource("events", spec="topicName: events, partitions: 3, replicas: 3")
 

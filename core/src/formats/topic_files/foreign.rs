@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
+    state::name_fault,
     value::{Field, Value},
 };
 
@@ -22,8 +23,10 @@ const TELLING_NAMES: &str =
 /// The names of more files that may hold other things.
 const POSSIBLE_LISTS: &str = "services roles cluster connector consumer quota";
 /// The fields that settle the question in all those files.
-const TELLING_FIELDS: &str = "authentication role groupid bootstrap bootstrapservers port repo producerbyterate \
+const TELLING_FIELDS: &str = "authentication groupid bootstrap bootstrapservers port producerbyterate \
     consumerbyterate requestpercentage";
+/// The fields that settle it unless the thing has replicas and a name like a topic's, whose owner they may name.
+const OWNER_FIELDS: &str = "role repo";
 /// The words that are common in the names of topics, and rare in those of other things.
 const TOPIC_WORDS: &str = "topic topics event events command commands messages requests responses updates offsets \
     changelog dlq dlt retry created updated changed deleted";
@@ -55,14 +58,9 @@ fn has_other_shape(key: &str, value: &Value) -> bool {
     }
 }
 
-/// Returns whether a text has only the characters of a topic's name, unlike an email address or a pattern.
-pub(super) fn could_name_topic(text: &str) -> bool {
-    text.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it))
-}
-
 /// Returns whether a name reads like a topic's, as `user-created` and `billing.invoices.v1` do.
 fn sounds_like_topic(name: &str) -> bool {
-    could_name_topic(name)
+    name_fault(name).is_none()
         && (name.contains('.') || words(name).split_whitespace().any(|word| is_one_of(word, TOPIC_WORDS)))
 }
 
@@ -104,6 +102,9 @@ impl Origin<'_> {
         }
         if has_any(thing, TELLING_FIELDS) || self.stem() == "roles" && has_any(thing, "permissions") {
             return true;
+        }
+        if has_any(thing, OWNER_FIELDS) {
+            return !(has(thing, Meaning::Factor) && name.is_some_and(sounds_like_topic));
         }
         let may_be_topic = has(thing, Meaning::Factor)
             || has(thing, Meaning::ExpectedBytes)

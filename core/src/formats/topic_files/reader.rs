@@ -9,7 +9,7 @@ use alloc::{
 
 use super::{
     declared::Declared,
-    foreign::{could_name_topic, unclear},
+    foreign::unclear,
     kustomize::{Kustomizations, normalized},
     layout::{CONVERT, Layout, Origin, children, is_resource},
     resources::{strimzi_from, topicctl_from},
@@ -20,7 +20,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::text::{Joined, as_printed, refused},
     limits::{MAX_NAME_BYTES, MAX_TOPIC_FILE_BYTES, MAX_TOPICS},
-    state::DesiredTopic,
+    state::{DesiredTopic, name_fault},
     value::{Field, Note, NoteCode, Top, Value, brief, checked_text, opens_json, quoted},
 };
 
@@ -183,7 +183,8 @@ impl TopicFiles {
             Layout::Owned(topics) => {
                 for (_, name) in children(&topics) {
                     let text = name.text("a topic's name", MAX_NAME_BYTES)?;
-                    if could_name_topic(text) {
+                    // A pattern names no topic, but a template does.
+                    if name_fault(text).is_none() || text.contains("${") || text.contains("{{") {
                         self.owned.entry(text.into()).or_insert_with(|| unclear(&name));
                     }
                 }
