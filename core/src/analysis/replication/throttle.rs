@@ -8,7 +8,9 @@ use alloc::{
 
 use super::copy_time::{CopyMove, Direction, MEGABYTE, sufficient_throttle, throttled_writes};
 use crate::{
-    analysis::{Finding, FindingCode, Severity, Sizes, TopicSizes, Topics, leader_of, located, size_text},
+    analysis::{
+        Finding, FindingCode, Severity, Sizes, TopicSizes, Topics, in_sync, leader_of, located, size_text,
+    },
     cluster::BrokerId,
     error::{count_of, listed, named},
     sorting::CollectByInsertion as _,
@@ -45,27 +47,31 @@ pub(crate) fn check_throttle(
     let mut endless = Vec::new();
     let mut unknown = Vec::new();
     let mut most_used = 0;
-    let others = used_by_other_partitions(rows, state, sizes);
+    let others = Listed::new(state, sizes);
     let mut starved = BTreeSet::new();
     for row in rows {
         let Some((topic, now)) = located(&topics, row) else { continue };
         // A replica that is being added still has to catch up.
-        let copies = missing(row.replicas, &missing(&now.replicas, &now.adding)).len();
-        if copies == 0 {
+        let adds = missing(row.replicas, &missing(&now.replicas, &now.adding));
+        if adds.is_empty() {
             continue;
         }
         let label = || format!("{}-{}", row.topic, row.partition);
-        match sizes.of(topic).write_rate(now).map(|rate| throttled_writes(now, copies, rate)) {
+        match sizes.of(topic).write_rate(now).map(|rate| throttled_writes(now, adds.len(), rate)) {
             None => unknown.push(label()),
             Some(used) if used >= throttle => {
                 endless.push(label());
                 most_used = most_used.max(used);
             }
-            Some(used) => {
-                let is_starved = |id: &BrokerId| {
-                    others.get(id).is_some_and(|other| used.saturating_add(*other) >= throttle)
-                };
-                starved.extend(leader_of(now, &now.replicas).filter(is_starved));
+            Some(_) if others.all.0.is_empty() => {}
+            Some(_) => {
+                let own = ThrottleUse::of(now, &adds, sizes.of(topic));
+                let idle = others.by_partition.get(&row.key());
+                for (link, writes) in own.0 {
+                    // The move's own figure includes what its partition uses already.
+                    let rest = others.all.on(link).saturating_sub(idle.map_or(0, |idle| idle.on(link)));
+                    starved.extend((writes.saturating_add(rest) >= throttle).then_some(link));
+                }
             }
         }
     }
@@ -81,11 +87,14 @@ pub(crate) fn check_throttle(
         );
         findings.push(Finding::new(FindingCode::ThrottleTooLow, severity, message));
     }
-    if !starved.is_empty() {
-        let brokers: Vec<_> = starved.into_iter().collect();
+    for (direction, preposition) in [(Direction::Out, "from"), (Direction::In, "to")] {
+        let brokers: Vec<_> = starved.iter().filter(|link| link.1 == direction).map(|link| link.0).collect();
+        if brokers.is_empty() {
+            continue;
+        }
         let message = format!(
-            "moves from {} would never finish, because writes to other throttled partitions use the rest of the \
-             throttle; raise it, or run podstripe apply --clear-throttles first",
+            "moves {preposition} {} would never finish, because writes to other throttled partitions use the rest of \
+             the throttle; raise it, or run podstripe apply --clear-throttles first. A list of * needs kafka-configs",
             named(&brokers)
         );
         findings.push(
@@ -100,30 +109,50 @@ pub(crate) fn check_throttle(
     findings
 }
 
-/// Returns the bytes per second of each leader's throttle that go to throttled partitions which do not move.
-fn used_by_other_partitions(
-    rows: &[Row<'_>],
-    state: &ClusterState,
-    sizes: &Sizes,
-) -> BTreeMap<BrokerId, u64> {
-    let [leader_list, _] = THROTTLED_REPLICAS;
-    let planned: BTreeSet<_> = rows.iter().map(Row::key).collect_by_insertion();
-    let mut used: BTreeMap<BrokerId, u64> = BTreeMap::new();
-    for topic in &state.topics {
-        let Some(list) = topic.config(leader_list) else { continue };
-        let entries: BTreeSet<&str> = list.split(',').map(str::trim).collect_by_insertion();
-        for now in topic.partitions.iter().filter(|now| !now.is_moving()) {
-            let Some(leader) = leader_of(now, &now.replicas) else { continue };
-            let is_throttled =
-                entries.contains("*") || entries.contains(format!("{}:{leader}", now.partition).as_str());
-            if is_throttled && !planned.contains(&(topic.name.as_str(), now.partition)) {
-                let writes = throttled_writes(now, 0, sizes.of(topic).write_rate(now).unwrap_or(0));
-                let sum = used.entry(leader).or_default();
-                *sum = sum.saturating_add(writes);
+/// What the listed replicas of partitions that are not moving use of the throttles, including the partitions of a plan
+/// while they wait for their turn.
+///
+/// Kafka never delays a replica that is in sync, but it counts its bytes on both the leader and the follower.
+#[derive(Default)]
+struct Listed<'a> {
+    all: ThrottleUse,
+    by_partition: BTreeMap<(&'a str, i32), ThrottleUse>,
+}
+
+impl<'a> Listed<'a> {
+    fn new(state: &'a ClusterState, sizes: &Sizes) -> Self {
+        let mut listed = Self::default();
+        for topic in &state.topics {
+            let [leaders, followers]: [BTreeSet<&str>; 2] = THROTTLED_REPLICAS.map(|name| {
+                topic
+                    .config(name)
+                    .into_iter()
+                    .flat_map(|list| list.split(','))
+                    .map(str::trim)
+                    .collect_by_insertion()
+            });
+            if leaders.is_empty() && followers.is_empty() {
+                continue;
+            }
+            for now in topic.partitions.iter().filter(|now| !now.is_moving()) {
+                let (leader, mut own) = (leader_of(now, &now.replicas), ThrottleUse::default());
+                let rate = sizes.of(topic).write_rate(now).unwrap_or(0);
+                for &id in in_sync(now).iter() {
+                    let (list, direction, writes) = if Some(id) == leader {
+                        (&leaders, Direction::Out, throttled_writes(now, 0, rate))
+                    } else {
+                        (&followers, Direction::In, rate)
+                    };
+                    if list.contains("*") || list.contains(format!("{}:{id}", now.partition).as_str()) {
+                        own.0.insert((id, direction), writes);
+                    }
+                }
+                listed.all.add(&own);
+                listed.by_partition.insert((topic.name.as_str(), now.partition), own);
             }
         }
+        listed
     }
-    used
 }
 
 /// The bytes per second that the writes of moving partitions use of each broker's throttles.
@@ -143,6 +172,10 @@ impl ThrottleUse {
             own.extend(adds.iter().map(|id| ((*id, Direction::In), rate)));
         }
         Self(own)
+    }
+
+    fn on(&self, link: (BrokerId, Direction)) -> u64 {
+        self.0.get(&link).copied().unwrap_or(0)
     }
 
     /// Returns whether another move may start. However busy it is, it may run alone.
