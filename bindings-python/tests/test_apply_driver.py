@@ -13,6 +13,7 @@ from podstripe import PlacementError, apply_step
 from podstripe.kafka import ExecutionError, apply, read
 from podstripe.kafka._connection.oauth import NO_TOKEN
 from podstripe.kafka._execute import cluster
+from podstripe.kafka._execute.apply import _Driver
 from podstripe.kafka._execute.cluster import Cluster
 
 
@@ -199,3 +200,12 @@ def test_a_plan_with_the_same_name_keeps_the_earlier_rollback(gives_way, kept, t
             apply(admin, plan(start[::-1], start), tmp_path / "plan.journal", progress=stop, gives_way=gives_way)
     saved = {it.name: json.loads(it.read_text())["partitions"][0]["replicas"] for it in tmp_path.glob("*.json")}
     assert saved == {"plan.rollback.json": [1, 2], **kept}
+
+
+def test_the_records_of_a_goal_are_those_after_the_question():
+    asked, later = (SimpleNamespace(status="confirm", records=[name], plan=None) for name in ("suspect", "cleared"))
+    vars(asked).update(rollback=None, journal=None, creations=[], progress=None)
+    driver = _Driver(Mock(), None, Mock(), {}, Mock(), print, dry_run=False, keeps_rollbacks=True)
+    driver._decide = Mock(return_value=later)
+    driver.confirm(asked, lambda _: True)
+    driver.lease.write.assert_called_once_with(["cleared"])

@@ -145,7 +145,12 @@ class _Driver:
         if ask is not None and not ask(step):
             return None
         if step.records:
-            self.lease.write(step.records)
+            # Cancelling a deployment needs no lease, so a suspect in these records may have been cleared meanwhile.
+            self.cluster.forget_rule()
+            latest = self._decide(plan=self.plan, first=True)
+            if latest.status == "rejected":
+                return latest
+            self.lease.write(latest.records)
             self.cluster.forget_rule()
         if step.rollback is not None:
             save_rollback(self.journal.path, step.rollback, keeps_earlier=self.keeps_rollbacks)
