@@ -156,6 +156,8 @@ def _other(error: Exception) -> int:
     command = context.command_path if context else "podstripe"
     # The second words are those of the library that reads options.
     text = " ".join(message().split()).rstrip(".").replace(": Value error, ", ": ", 1)
+    if command.endswith(" snapshot") and "--save" in text:
+        text = "--save is for plans; write a snapshot with --output FILE"
     _say_error(f"{text}; see {command} --help")
     return BAD_INPUT
 

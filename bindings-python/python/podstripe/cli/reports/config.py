@@ -39,9 +39,9 @@ def write_settings(page: Page, local: Mapping[str, str | None], published: Publi
     of_cluster = published_settings(published) if published and published.problem is None else {}
     rows: list[tuple[str, str, str]] = []
     for name in {**local, **of_cluster}:
-        if local.get(name) or name not in of_cluster:
+        if local.get(name):
             source = "the command line" if is_typed(f"--{name}") else path if name in from_file else variable(name)
-            rows.append((name, local[name] or "-", str(source)))
+            rows.append((name, str(local[name]), str(source)))
         if published and name in of_cluster:
             rows.append((name, of_cluster[name], SOURCES[published.source]))
     columns = [
@@ -49,7 +49,8 @@ def write_settings(page: Page, local: Mapping[str, str | None], published: Publi
         Column("value", [Span(printable(value)) for _, value, _ in rows]),
         Column("read from", [Span(printable(source), Tone.QUIET) for _, _, source in rows]),
     ]
-    write_table(page, columns)
+    if rows:
+        write_table(page, columns)
     if published is None:
         return
     page.lines([BLANK])
