@@ -144,7 +144,9 @@ export type WarningCode =
   | "PLACEMENT_CONSTRAINT"
   | "POD_RACKS_NARROW"
   | "SINGLE_REPLICA"
-  | "SUSPECT_BROKER";
+  | "SUSPECT_BROKER"
+  | "RULE_CONFLICT"
+  | "RACK_RETIRING";
 /** A stable code to match on. See docs/codes.md. */
 export type FindingCode =
   | "ALREADY_UNDER_MIN_ISR"
@@ -173,6 +175,7 @@ export type FindingCode =
   | "DISK_PEAK"
   | "DISK_SKEW"
   | "DISK_USE_HIGH"
+  | "DOUBTFUL_BROKER"
   | "DRAINED_BROKER"
   | "DRAIN_INCOMPLETE"
   | "DUPLICATE_REPLICA"
@@ -245,6 +248,7 @@ export type FindingCode =
   | "RACKS_UNBALANCED"
   | "RACKS_UNKNOWN"
   | "RACK_DEPENDENCY"
+  | "RACK_RETIRING"
   | "REASSIGNMENT_IN_FLIGHT"
   | "REASSIGNMENT_STUCK"
   | "REDUNDANCY_REDUCED"
@@ -718,6 +722,8 @@ export interface ClusterSummary {
   settings?: Settings;
   /** How the pods or rules in use differ from the published ones, or `null` if they agree or none are known. */
   conflict?: string;
+  /** The brokers that get replicas or leadership only if no other will do, sorted by id. */
+  doubtful?: DoubtfulBroker[];
 }
 /** A note about an input, such as skipped lines or missing information. */
 export interface Note {
@@ -725,6 +731,13 @@ export interface Note {
   code: NoteCode;
   /** A human-readable message. */
   message: string;
+}
+/** A broker that gets replicas or leadership only if no other will do. */
+export interface DoubtfulBroker {
+  /** The broker id. */
+  broker: number;
+  /** The reasons, as labels for people, such as `suspect` or `too full`. */
+  reasons: string[];
 }
 /** The result of `place`. */
 export interface Placement {
@@ -1204,7 +1217,7 @@ export interface Cause {
   code: FindingCode;
   /** The highest severity among the findings. */
   severity: "info" | "warning" | "error";
-  /** A human-readable description. */
+  /** A human-readable description. If an audit has found no remedy that works now, it ends with the obstacle. */
   message: string;
   /** The brokers at fault, if any, ordered from most to fewest findings. */
   brokers: number[];
@@ -1610,7 +1623,7 @@ export interface BusiestLeader {
   bytes: string | null;
   /** `bytes` as a number, or `null` beyond 2^53 - 1. */
   bytesNumber: SafeInteger;
-  /** Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions. */
+  /** Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions. A compacted partition counts as at most an average one. */
   percentOfMean: string;
   /** `percentOfMean` as a number. */
   percentOfMeanNumber: Percentage;
@@ -1864,11 +1877,11 @@ export interface ChoiceOutcome {
 }
 /** The recommended canary pod and interval, with alternatives. */
 export interface Recommendation {
-  /** The overall result: fine if a choice works and the input is complete. */
+  /** The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that `apply` accepts. */
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
   counts: Counts;
-  /** Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings. */
+  /** Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings. Those of the first choice that affect the verdict are repeated here. */
   findings: Finding[];
   /** The name of the canary pod. */
   pod: string;

@@ -51,6 +51,12 @@ impl Placement {
     fn check(&self, py: Python<'_>) -> PyResult<&api::PlacementCheck> {
         guarded(py, || Ok(self.check.get_or_init(|| self.placed.check().into_owned())))
     }
+
+    /// Issues a Python warning if the placement has an error.
+    fn warn_of_error(&self, py: Python<'_>) -> PyResult<()> {
+        let Some(error) = self.placed.first_error() else { return Ok(()) };
+        py.import("podstripe._clients")?.getattr("warn_of_export")?.call1((error, 1)).map(drop)
+    }
 }
 
 /// An object that is made once.
@@ -183,11 +189,13 @@ impl Placement {
 
     /// Returns all placed topics as a plan for `kafka-reassign-partitions`, byte for byte as that tool prints one.
     fn to_reassignment_json(&self, py: Python<'_>) -> PyResult<String> {
+        self.warn_of_error(py)?;
         guarded(py, || Ok(self.answer().to_reassignment_json()))
     }
 
     /// Passes the same plan to `write` in pieces, so that it need not fit in memory.
     fn write_reassignment_json(&self, write: &Bound<'_, PyAny>) -> PyResult<()> {
+        self.warn_of_error(write.py())?;
         self.answer().write_reassignment_json(|piece| write.call1((piece,)).map(drop))
     }
 
@@ -220,7 +228,9 @@ impl Placement {
     /// topic.
     #[pyo3(signature = (topic=None))]
     fn to_replica_assignment(&self, py: Python<'_>, topic: Option<&str>) -> PyResult<String> {
-        guarded(py, || self.answer().to_replica_assignment(topic))
+        let text = guarded(py, || self.answer().to_replica_assignment(topic))?;
+        self.warn_of_error(py)?;
+        Ok(text)
     }
 
     /// Returns the arguments for a Kafka client call that creates, grows or reassigns the placed topics.
@@ -232,6 +242,7 @@ impl Placement {
     /// For a topics file, `"create_topics"` has only the new topics, and `"create_partitions"` only those that grow.
     fn to_client_call<'py>(&self, py: Python<'py>, client: &str, call: &str) -> PyResult<Bound<'py, PyAny>> {
         let text = guarded(py, || self.answer().to_client_call(client, call))?;
+        self.warn_of_error(py)?;
         py.import("podstripe._clients")?.getattr("shaped")?.call1((text,))
     }
 

@@ -12,7 +12,7 @@ from podstripe import Topic, load
 def cluster_of(racks, topics=None, **facts):
     """One broker for each letter, or without a rack for each `-`. `topics` has each partition's replicas and size."""
     text = json.loads(snapshot(brokers_in([None if it == "-" else it for it in racks]), topics, **facts))
-    return load(text | {"quorum": {"voters": [1000]}})
+    return load(text | {"quorum": {"voters": [1000, 1001, 1002]}})
 
 
 def stock(racks, counts, *, size=GB, seed=1):

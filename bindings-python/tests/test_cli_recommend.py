@@ -69,13 +69,29 @@ def test_the_written_properties_read_back_as_the_choice(cluster):
     assert code == 2 and "--write-properties: kip" in err and not Path("pods.json").exists()
 
 
-@pytest.mark.parametrize("name", FILES)
-def test_it_overwrites_neither_file(name):
-    Path(name).write_text("# mine\n")
+def test_it_replaces_no_pods_without_confirmation():
+    Path("pods.json").write_text('{"canary": [1, 2]}')
     code, _, err = podstripe("recommend", *SOURCE, "--write")
-    assert code == 2 and f"{name} already exists" in err
-    assert {path.name for path in Path().iterdir()} == {"cluster.json", name}
-    assert Path(name).read_text() == "# mine\n"
+    assert code == 2 and 'pods.json has {"canary": [1, 2]}, and the choice has' in err and "pass --yes" in err
+    assert {path.name for path in Path().iterdir()} == {"cluster.json", "pods.json"}
+    assert Path("pods.json").read_text() == '{"canary": [1, 2]}'
+
+
+@pytest.mark.parametrize(
+    "exempt", ['["a"] # mine', "'a' # mine", '[\n  "a", # the first ]\n] # mine'], ids=["list", "text", "lines"]
+)
+def test_it_rotates_an_adopted_pod_and_keeps_other_settings(exempt):
+    assert podstripe("recommend", *SOURCE, "--write")[0] == 0
+    old = json.loads(Path("pods.json").read_text())["canary"]
+    written = Path("podstripe.toml").read_text()
+    Path("podstripe.toml").write_text("balance = true\n" + written.replace('["connect-offsets"]', exempt))
+    rotate = ["recommend", *SOURCE, "--exclude", ",".join(map(str, old))]
+    assert "asks before it replaces the pod" in " ".join(podstripe(*rotate)[1].split())
+    assert podstripe(*rotate, "--canary-interval", 20, "--exempt-topic", "b", "--write", "--yes")[0] == 0
+    settings = json.loads(podstripe("config", "--json")[1])
+    assert (settings["balance"], settings["canary-interval"]) == ("true", "20") and "b" in settings["exempt-topic"]
+    assert "# mine" in Path("podstripe.toml").read_text()
+    assert not set(json.loads(Path("pods.json").read_text())["canary"]) & set(old)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
@@ -97,14 +113,12 @@ def test_it_says_whether_commands_read_the_written_file(named, is_read):
     assert ("canary-interval" in Path(named).read_text()) is is_read
 
 
-def test_it_changes_no_existing_setting():
+def test_it_changes_no_existing_setting_without_confirmation():
     own = "balance = true\ncanary-interval = 7\n"
     Path("podstripe.toml").write_text(own)
     code, _, err = podstripe("recommend", *SOURCE, "--write")
-    assert code == 2 and "has another value for canary-interval; the choice needs canary-interval = " in err
+    assert code == 2 and "podstripe.toml has canary-interval = 7, and the choice has " in err
     assert Path("podstripe.toml").read_text() == own and not Path("pods.json").exists()
-    # Changing the line instead would renumber the choices, and the error could then ask for yet another interval.
-    assert "Remove that line, and look at the choices again" in err
     Path("podstripe.toml").write_text("balance = true\n")
     assert podstripe("recommend", *SOURCE, "--write")[0] == 0
 

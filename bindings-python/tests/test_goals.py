@@ -22,7 +22,7 @@ def stock(topics=TOPICS, **facts):
     """Returns a cluster without podstripe's topic."""
     parts = json.loads(snapshot(brokers_in(RACKS), topics))
     del parts["settings"]
-    return load(parts | {"quorum": {"voters": [1000]}} | facts)
+    return load(parts | {"quorum": {"voters": [1000, 1001, 1002]}} | facts)
 
 
 def marks(cluster):

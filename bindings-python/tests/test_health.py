@@ -66,12 +66,15 @@ def test_the_figures_are_those_that_counting_gives(seed):
         assert (failure.offline, failure.below_min_isr) == worst == outage(stock, set(failure.brokers))
 
     live = [id for id in stock.racks if id not in stock.down]
-    led = Counter()
-    for replicas, size in stock.rows.values():
-        led[next(id for id in replicas if id in live)] += size
-    leader = audit.busiest_leader
-    assert leader.bytes == led[leader.broker] == max(led.values())
-    assert leader.percent_of_mean_number == pytest.approx(100 * leader.bytes * len(live) / led.total(), abs=0.06)
+    logs = [size for replicas, size in stock.rows.values() for id in replicas if id in live]
+    led, load = Counter(), Counter()
+    for (name, _), (replicas, size) in stock.rows.items():
+        first = next(id for id in replicas if id in live)
+        led[first] += size
+        load[first] += min(size, sum(logs) / len(logs)) if name == "__consumer_offsets" else size
+    leader, most = audit.busiest_leader, max(load.values())
+    assert (leader.bytes, load[leader.broker]) == (led[leader.broker], most)
+    assert leader.percent_of_mean_number == pytest.approx(100 * most * len(live) / load.total(), abs=0.06)
     use = {id: 100 * used / stock.capacity[id] for id, used in stock.used().items() if id in live}
     assert audit.fullest_disk.percent_number == pytest.approx(max(use.values()), abs=0.06)
 
@@ -87,7 +90,7 @@ def test_a_disk_near_the_limit_needs_attention(use, headline):
     _, audit = audit_of(placed_by_kafka((1, 1, 1), use=use))
     assert audit.verdict == "fine" and audit.overview.headline.startswith(headline)
     if use > 0.8:
-        assert cause(audit, "DISK_USE_HIGH").advice == "add brokers or disk space, or delete data"
+        assert cause(audit, "DISK_USE_HIGH").advice == "delete data, or add disk space or brokers"
 
 
 def test_a_hot_leader_is_reported_until_the_leaders_are_balanced():

@@ -96,7 +96,8 @@ def test_placements_that_were_pickled_as_requests_keep_their_replicas():
 def test_older_objects_get_the_defaults_of_their_new_fields():
     stored = unpickled("stored-282523e7/objects.pickle")
     assert (stored["topic"], stored["canary"]) == (Topic("orders", 4, 2), Canary("canary", 10))
-    assert stored["placement"].to_replica_assignment() == stored["assignment"]
+    with pytest.warns(UserWarning, match="the topic already exists"):
+        assert stored["placement"].to_replica_assignment() == stored["assignment"]
     # `asdict` reads every field at every depth.
     audit, found, document = (dataclasses.asdict(stored[name]) for name in ("audit", "recommendation", "document"))
     assert audit["causes"][0]["remedy_proven"] is None and found["choices"][0]["rack_balance"] is None

@@ -29,7 +29,7 @@ def with_first_partition(**state):
     facts = json.loads(snapshot(brokers_in("abc"), {"t": [(ROWS[0], GB)]}))
     facts["topics"][0]["configs"]["min.insync.replicas"] = "2"
     facts["topics"][0]["partitions"][0] |= state
-    return load(facts | {"quorum": {"voters": [1000]}})
+    return load(facts | {"quorum": {"voters": [1000, 1001, 1002]}})
 
 
 def reorder(replicas):

@@ -103,6 +103,11 @@ LOGS = {
     "compaction removes little": (COMPACT, lambda t: (0, 90_000 + 1000 * t - 15_000 * (t > 20)), None),
     "it is compacted all the time": (COMPACT, lambda t: (0, 5000 + 100 * (t % 4)), None),
     "compaction keeps its size": (COMPACT, lambda t: (0, 5000), None),
+    "Confluent's tiering removes little": (
+        {"confluent.tier.enable": "true"},
+        lambda t: (0, 90_000 + 1000 * t - 15_000 * (t > 20)),
+        None,
+    ),
     "a local segment is deleted": (TIERED, lambda t: (0, 90_000 + 1000 * t - 50_000 * (t > 20)), 1000),
 }
 
@@ -344,6 +349,21 @@ def test_writes_to_other_throttled_partitions_use_the_throttle_too(entries, is_s
     move = json.dumps({"partitions": json.loads(MOVES)["partitions"][:1]})
     messages = [it.message for it in cluster.impact(move, throttle=8 * MB).findings]
     assert any(it.startswith("moves from broker 0 would never finish") for it in messages) == is_starved
+
+
+def test_the_waiting_partitions_of_a_plan_use_the_throttle_if_they_are_listed():
+    cluster = load(snapshot(MOVING, {"t": [MB] * 4}, configs={"leader.replication.throttled.replicas": "*"}))
+    for throttle, is_starved in ((9 * MB, True), (10 * MB, False)):
+        found = [it.brokers for it in cluster.impact(MOVES, throttle=throttle).findings if "never finish" in it.message]
+        assert found == [(0,)] * is_starved
+
+
+@pytest.mark.parametrize(("entries", "is_starved"), [("1:5,2:5,3:5", True), ("1:5,2:5,3:1", False)])
+def test_listed_followers_that_are_in_sync_use_the_throttle_of_a_receiver(entries, is_starved):
+    topics, configs = {"t": [[0, 1, 2], *[[3, 1, 5]] * 3]}, {"follower.replication.throttled.replicas": entries}
+    move = json.dumps({"partitions": json.loads(MOVES)["partitions"][:1]})
+    findings = load(snapshot(topics, {"t": [MB] * 4}, configs=configs)).impact(move, throttle=4 * MB).findings
+    assert any(it.message.startswith("moves to broker 5 would never finish") for it in findings) == is_starved
 
 
 def test_a_planner_never_suggests_a_throttle_that_is_too_low(tmp_path):

@@ -152,7 +152,8 @@ export function withClusters(api, reserve) {
          * @param {unknown[]} values
          */
         const method = function (...values) {
-          return resultOf(name, call(this, name, methodRequest(name, values)));
+          const request = methodRequest(name, values);
+          return resultOf(name, request, call(this, name, request));
         };
         Object.defineProperty(this.prototype, name, { value: method, writable: true, configurable: true });
       }

@@ -49,3 +49,25 @@ test("it rejects what only the full library supports, and exports that library's
   const { topics } = api.toClientCall(placed, "kafkajs", "createTopics");
   assert.deepEqual(topics[0].configEntries, [{ name: "retention.ms", value: "1" }]);
 });
+
+test("the export of a result with an error warns, in this entry and in the whole", async (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+  const misspelt = { ...kip(), canary: { pod: "canry", interval: 10 } };
+  const tooWide = { ...kip(), errors: "report" };
+  tooWide.topics = [...tooWide.topics, { name: "wide", partitions: 1, replicationFactor: 99 }];
+  for (const each of [api, await import(packageFile("podstripe/node.js"))]) {
+    warn.mock.resetCalls();
+    each.toReassignmentJson(each.place(kip()));
+    assert.equal(warn.mock.callCount(), 0);
+    each.toClientCall(each.place(misspelt), "kafkajs", "createTopics");
+    each.toReplicaAssignment(each.placeJson(misspelt));
+    each.toReassignmentJson(each.place(tooWide));
+    const causes = warn.mock.calls.map((call) => /has an error: .*(canry|99)/.exec(call.arguments[0])?.[1]);
+    assert.deepEqual(causes, ["canry", "canry", "99"]);
+  }
+  const whole = await import(packageFile("podstripe/node.js"));
+  warn.mock.resetCalls();
+  whole.savePlan({ plan: whole.place(misspelt) });
+  whole.load(kip().brokers).savePlan(whole.place(misspelt));
+  assert.equal(warn.mock.callCount(), 2);
+});

@@ -223,7 +223,8 @@ def test_harmless_changes_to_a_saved_plan_or_its_partitions_pass(truth):
 
 def test_a_partial_list_still_knows_the_length_of_its_topics(truth):
     plan = {"partitions": [{"topic": "t0", "partition": 99, "replicas": truth.pick(0)}]}
-    assert serious(load(views.kcat(truth, "t0")).validate(plan)) == {"UNKNOWN_PARTITION": "error"}
+    found = serious(load(views.kcat(truth, "t0")).validate(plan))
+    assert found == {"UNKNOWN_PARTITION": "error", "RACKS_UNKNOWN": "warning"}
 
 
 def test_redaction_keeps_every_config_that_is_read(truth):

@@ -120,7 +120,7 @@ from ._results.blast_radius import (
     TouchedTopic as TouchedTopic,
 )
 from ._results.brokers_text import BrokersText as BrokersText
-from ._results.cluster_summary import ClusterSummary as ClusterSummary
+from ._results.cluster_summary import ClusterSummary as ClusterSummary, DoubtfulBroker as DoubtfulBroker
 from ._results.common import (
     BlockedCreation as BlockedCreation,
     BrokerChange as BrokerChange,

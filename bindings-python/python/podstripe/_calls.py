@@ -980,7 +980,7 @@ def validate(
             input.
 
     >>> plan = '{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 9]}]}'
-    >>> [finding.code for finding in validate(plan, brokers=[{"id": 1}]).findings]
+    >>> [finding.code for finding in validate(plan, brokers=[{"id": 1, "rack": "a"}]).findings]
     ['UNKNOWN_BROKER']
     """
     result: Validation = call("validate", locals())

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import json
+import warnings
 from typing import Any, Literal, NamedTuple, overload
+
+EXPORT_WARNING = "exporting a result that has an error"
 
 
 class TopicPartition(NamedTuple):
@@ -54,10 +57,25 @@ class _ClientCalls:
         >>> plan.to_client_call("kafka-python", "alter_partition_reassignments")
         {TopicPartition(topic='t', partition=0): [1, 2]}
         """
-        return shaped(self._client_call_json(client, call))
+        arguments = shaped(self._client_call_json(client, call))
+        warn_of_error(self, 2)
+        return arguments
 
     def _client_call_json(self, client: str, call: str) -> str:
         raise NotImplementedError
+
+
+def warn_of_error(result: object, stacklevel: int) -> None:
+    """Warns if an exported result has an error. A `stacklevel` of 1 is the caller."""
+    # Findings are sorted by severity.
+    for finding in getattr(result, "findings", ())[:1]:
+        if finding.severity == "error":
+            warn_of_export(finding.message, stacklevel + 1)
+
+
+def warn_of_export(error: str, stacklevel: int) -> None:
+    """Issues that warning for the message of an error."""
+    warnings.warn(f"{EXPORT_WARNING}: {error}", stacklevel=stacklevel + 1)
 
 
 def shaped(text: str) -> Any:

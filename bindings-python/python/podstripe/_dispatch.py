@@ -7,6 +7,7 @@ from os import PathLike
 from typing import Any
 
 from . import _deprecated, _native
+from ._clients import warn_of_error
 from ._folders import topics_of
 from ._loaded import Loaded
 from ._place import seed_or_drawn
@@ -35,6 +36,8 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
         request["topics"] = topics_of(request["topics"])
     if name == "preflight" and isinstance(request.get("topics"), list | tuple):
         request["topics"] = [_planned(topic) for topic in request["topics"]]
+    if name == "savePlan":
+        warn_of_error(given.get("plan"), 3)
     cluster = arguments.get("self")
     if "current" in arguments:
         # Only these functions are methods too. The others would not look at the model.

@@ -59,6 +59,7 @@ HOMES = {
     "DiskOver": "_results.impact",
     "Distribution": "_results.explanation",
     "Document": "_results.document",
+    "DoubtfulBroker": "_results.cluster_summary",
     "DuplicateLogError": "_errors",
     "DuplicateTopicError": "_errors",
     "DuplicateTopicIdError": "_errors",

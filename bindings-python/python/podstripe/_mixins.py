@@ -5,7 +5,7 @@ from __future__ import annotations
 from math import nan
 
 from . import _native
-from ._clients import _ClientCalls
+from ._clients import _ClientCalls, warn_of_error
 from ._deprecated import snake_case
 
 
@@ -59,6 +59,7 @@ class WithPlan(_ClientCalls):
     def to_reassignment_json(self) -> str:
         """Return the plan as a `kafka-reassign-partitions` file."""
         text: str = _native.call("toReassignmentJson", self._exported())
+        warn_of_error(self, 2)
         return text
 
     def _client_call_json(self, client: str, call: str) -> str:
@@ -76,6 +77,7 @@ class _WithProposed(_ClientCalls):
 
     def to_reassignment_json(self) -> str:
         """Return the proposed plan as a `kafka-reassign-partitions` file."""
+        warn_of_error(self, 2)
         return self.proposed.to_reassignment_json()
 
     def _client_call_json(self, client: str, call: str) -> str:

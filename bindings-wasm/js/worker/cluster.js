@@ -123,9 +123,10 @@ export function clustersOf(post) {
   }
 
   for (const name of Object.keys(METHODS)) {
-    define(name, async (source, signal, ...values) =>
-      resultOf(name, await send(callOf(name, methodRequest(name, values), source), signal)),
-    );
+    define(name, async (source, signal, ...values) => {
+      const request = methodRequest(name, values);
+      return resultOf(name, request, await send(callOf(name, request, source), signal));
+    });
   }
   for (const name of ["adopt", "after"]) {
     define(name, (source, signal, argument) => created(callOf(name, decoded(argument), source), signal));

@@ -11,6 +11,7 @@ use crate::{
 };
 
 /// Warnings about the input of a report.
+#[derive(Default)]
 pub(crate) struct InputFindings(Vec<Finding>);
 
 impl InputFindings {

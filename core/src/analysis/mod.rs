@@ -6,6 +6,7 @@ pub(crate) mod blast_radius;
 mod brokers;
 mod bytes;
 mod causes;
+mod doubts;
 pub(crate) mod fair_share;
 mod findings;
 mod hashes;
@@ -65,6 +66,8 @@ pub use causes::grouping::Cause;
 pub(crate) use causes::grouping::causes;
 pub(crate) use causes::messages::with_advice;
 pub use causes::remedy::Remedy;
+pub use doubts::DoubtfulBroker;
+pub(crate) use doubts::{Doubt, Doubts, never_in_sync};
 pub use findings::code::FindingCode;
 pub use findings::finding::{Counts, Finding, Verdict};
 pub use findings::not_checked::NotChecked;
@@ -116,8 +119,8 @@ pub(crate) use plan_checks::{
 };
 pub(crate) use plan_checks::{
     in_sync::shortfall,
-    marked_brokers::{implied_goal, incomplete_demotion, incomplete_drain, suspect_brokers},
-    receivers::without_directory,
+    marked_brokers::{implied_goal, incomplete_demotion, incomplete_drain, retired_voters, suspect_brokers},
+    receivers::END_DEPLOYMENT,
 };
 pub use preflight::{
     Even, FactorFit, IntervalLoad, Outcome, PlannedTopic, PodLoad, PodReadiness, PodState, Preflight, Range,
@@ -140,7 +143,7 @@ pub(crate) use storage::sizes::DAY_SECONDS;
 pub use storage::{capacity::DiskLimits, current_use::FullestDirectory, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     current_use::{CurrentUse, failed_directories},
-    ledger::{Ledger, Transfer},
+    ledger::{COMFORTABLE_PERCENT, Ledger, Transfer},
     pods::PodDisks,
     projection::sizes_after,
     sizes::TopicSizes,

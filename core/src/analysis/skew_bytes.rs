@@ -76,7 +76,7 @@ impl SetBytes<'_> {
             if !self.has(topic, now) {
                 return 0;
             }
-            i128::from(self.sizes.of(topic).leader_load(now).unwrap_or(mean)) + i128::from(BASE_BYTES)
+            i128::from(self.sizes.of(topic).leader_load(topic, now).unwrap_or(mean)) + i128::from(BASE_BYTES)
         };
         let leads = |replicas: &[_]| i128::from(replicas.first() == Some(&skew.most.broker));
         for topic in &self.current.topics {

@@ -12,7 +12,8 @@ use alloc::{
 
 use crate::{
     analysis::{
-        Finding, FindingCode, Severity, known_min_isr, largest_factor, located, topics_of, with_replicas,
+        Finding, FindingCode, Judge, Severity, known_min_isr, largest_factor, located, topics_of,
+        with_replicas,
     },
     cluster::{Broker, BrokerId, Rack},
     error::{listed, named},
@@ -68,6 +69,14 @@ pub(crate) fn quorum(consequence: &str) -> Finding {
          permission"
     );
     warning(FindingCode::QuorumUnknown, message)
+}
+
+/// Warns if no broker has a known rack, although racks count.
+pub(crate) fn all_racks(judge: &Judge<'_>) -> Option<Finding> {
+    let message = "the input has no racks, so replicas of one partition may share a rack; give a rack map, or disable \
+                   rack awareness if the cluster has none";
+    (judge.looks_at_racks() && judge.cluster().racks_unknown())
+        .then(|| warning(FindingCode::RacksUnknown, message.into()))
 }
 
 /// Warns about the brokers that matter and lack a rack, unless no broker has one.

@@ -26,7 +26,7 @@ mod rule_topic;
 mod saved_plan;
 
 pub use action::{ActionKind, ClusterAction, StepStatus};
-pub(crate) use apply::{APPLY_DISK_PERCENT, step::apply_step_with_sizes};
+pub(crate) use apply::step::apply_step_with_sizes;
 pub use apply::{
     journal::ApplyJournal,
     request::{ActionFailure, ApplyRequest},

@@ -2,12 +2,9 @@
 //!
 //! Kafka's own reading fails at a blank; here blanks around an id are taken, since none can be meant.
 
-use alloc::{
-    string::{String, ToString as _},
-    vec::Vec,
-};
+use alloc::vec::Vec;
 
-use super::text::{Joined, broker_ids, refused};
+use super::text::{broker_ids, refused};
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode, listed},
@@ -41,10 +38,4 @@ pub fn parse_broker_list(source: &str, text: &str) -> Result<Vec<BrokerId>, Erro
         format_args!("Broker list contains duplicate entries: [{shown}]"),
         &shown,
     ))
-}
-
-/// Formats ids as a `--broker-list` argument.
-#[must_use]
-pub fn broker_list_text(ids: &[BrokerId]) -> String {
-    Joined(ids, ",").to_string()
 }

@@ -73,6 +73,7 @@ mod topics_to_move;
 mod zookeeper;
 
 pub use crate::deprecated::formats::*;
+pub use crate::state::broker_list_text;
 pub use crate::value::{Note, NoteCode};
 #[cfg(feature = "schema")]
 pub(crate) use any::SnapshotData;
@@ -84,7 +85,7 @@ pub(crate) use any::{
     part_of_result, read_input, read_labels, read_text, reject_empty, topics_from_data, unknown_from,
 };
 pub use api_versions::parse_api_versions;
-pub use broker_list::{broker_list_text, parse_broker_list};
+pub use broker_list::parse_broker_list;
 pub use client_calls::client_call;
 pub(crate) use client_calls::placed_client_call;
 pub use cruise_control::broker_sets::{BrokerSetEntry, broker_sets_json, parse_broker_sets};

@@ -51,8 +51,8 @@ impl RuledCluster {
     pub(crate) fn judged<T>(&self, act: impl FnOnce(&Judge<'_>) -> Result<T, Error>) -> Result<T, Error> {
         let view = self.view();
         let (eligibility, _) = Eligibility::new(&view, &self.rules);
-        let judge = Judge::with_marks(&self.cluster, &eligibility, self.rack_aware, self.marks.clone())
-            .on_release(self.version);
+        let judge =
+            Judge::with_marks(&self.cluster, &eligibility, self.rack_aware, self.marks.clone(), self.version);
         act(&judge).map_err(|error| if error.field().is_none() { error.with_field("rules") } else { error })
     }
 

@@ -80,6 +80,9 @@ pub struct Reassigned {
     pub goal: Option<PlanGoal>,
     /// What the plan changes, costs and risks, in words.
     pub overview: Overview,
+    /// The first reason for which partitions miss the goal, for an audit that tries the plan.
+    #[serde(skip)]
+    pub(crate) obstacle: Option<String>,
 }
 
 impl Reassigned {

@@ -17,7 +17,7 @@ use super::{
     urgency::Urgency,
 };
 use crate::{
-    analysis::{BrokerStatus, Sizes},
+    analysis::{BrokerStatus, Sizes, blocked_writes, min_isr},
     cluster::BrokerId,
     error::Error,
     state::{NO_SIZES, repeated},
@@ -164,12 +164,15 @@ impl Planner<'_> {
             if let Some(why) = self.rejection(&now.replicas) {
                 if now.replicas.first().is_some_and(|id| demotes.contains(id)) {
                     self.obstacles.keep_demoted_leader(topic, now, why);
+                } else if let Rejection::Cordoned(id) = why {
+                    self.obstacles.keep_cordoned(topic, now, id);
                 }
                 continue;
             }
             let set = self.judge.set_for(&topic.name, now.partition)?;
             self.changes.push(self.unchanged(topic, now, set));
         }
+        self.obstacles.skips_all = self.changes.is_empty();
         Ok(())
     }
 
@@ -180,6 +183,10 @@ impl Planner<'_> {
         changes.retain(|change| {
             if self.limits.max_bytes.is_some() && change.size.is_none() {
                 self.obstacles.exceed_limit(change, self.limits.max_bytes);
+                return false;
+            }
+            if self.blocks_writes(change) {
+                self.obstacles.block_writes(change);
                 return false;
             }
             if self.urgency(change.topic, change.now).is_healthy() {
@@ -206,6 +213,17 @@ impl Planner<'_> {
         Ok(())
     }
 
+    /// Returns whether any copy of a partition would block its writes.
+    fn blocks_writes(&self, change: &Change<'_>) -> bool {
+        /// Stands for the broker of a new replica.
+        const ANY_OTHER: BrokerId = -1;
+        let min_isr = min_isr(change.topic, self.options.min_isr);
+        let is_live = |id| self.judge.is_up(id);
+        change.now.replicas.len() < min_isr as usize
+            && blocked_writes(change.now, &[ANY_OTHER], min_isr, self.options.kafka_version, is_live)
+                .is_some()
+    }
+
     fn keep_changed(&mut self) {
         self.changes.retain_mut(|change| {
             change.prefer_whole_logs(self.judge);
@@ -218,6 +236,11 @@ impl Planner<'_> {
                 )
         });
         self.changes.shrink_to_fit();
+        self.count_tiered_followers();
+    }
+
+    /// Counts the partitions whose new replicas do not lead, because their topic is tiered.
+    pub(super) fn count_tiered_followers(&mut self) {
         let follows = |change: &&Change<'_>| {
             change.moves() > 0 && change.moves() < change.slots.len() && change.is_tiered()
         };

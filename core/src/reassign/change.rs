@@ -40,6 +40,7 @@ pub(super) struct Standing {
     /// It is not in sync. A reassignment that only removes replicas waits until all that stay are.
     lags: bool,
     is_retiring: bool,
+    is_suspect: bool,
 }
 
 /// A partition that a plan changes.
@@ -97,6 +98,7 @@ impl Change<'_> {
             is_down: !judge.is_active(broker),
             lags: !self.is_in_sync(broker),
             is_retiring: judge.marks().is_retiring(broker),
+            is_suspect: judge.marks().suspects.contains(&broker),
         }
     }
 

@@ -8,12 +8,25 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerIndex, Ledger, Sizes,
+        BrokerIndex, Doubt, Doubts, Ledger, Sizes,
         fair_share::{Disk, Holding, Shares, tolerance::EVEN},
     },
     cluster::BrokerId,
     state::ClusterState,
 };
+
+/// The highest level in a rank. The doubt about a broker is in the bits above it.
+const HIGHEST_LEVEL: u32 = (1 << 30) - 1;
+
+/// What a plan may put on the disks.
+#[derive(Clone, Copy)]
+pub(super) struct Room<'a> {
+    pub(super) ledger: &'a Ledger,
+    /// The disk use that moves stay below where they can.
+    pub(super) percent: u32,
+    /// Whether the plan may leave out any move, as `fill` and `rebalance` may.
+    pub(super) is_optional: bool,
+}
 
 /// The disks of all registered brokers, in the order of their ids.
 #[derive(Clone, Debug)]
@@ -26,6 +39,7 @@ pub(super) struct Fullness<'j> {
     pub(super) padding: u64,
     /// Whether a disk is over the limit before the plan.
     pub(super) has_full_disk: bool,
+    doubts: &'j Doubts,
 }
 
 impl<'j> Fullness<'j> {
@@ -35,7 +49,8 @@ impl<'j> Fullness<'j> {
         brokers: &'j BrokerIndex,
         current: &ClusterState,
         sizes: &Sizes,
-        ledger: &Ledger,
+        Room { ledger, percent, is_optional }: Room<'_>,
+        doubts: &'j Doubts,
         positions: usize,
     ) -> Self {
         let mut capacities = brokers.ids().iter().filter_map(|id| ledger.usage(*id)?.1);
@@ -58,10 +73,14 @@ impl<'j> Fullness<'j> {
             }
         }
         let Shares { mut disks, padding } = Shares::new(&holdings, Holding::default());
-        let (percent, data) = (ledger.optional_percent(), holdings.iter().map(|it| it.bytes).sum::<i128>());
-        for (disk, holding) in disks.iter_mut().zip(holdings) {
-            let room =
-                holding.capacity.map(|total| total * percent / 100 - holding.bytes - holding.other_files);
+        let data = holdings.iter().map(|it| it.bytes).sum::<i128>();
+        for ((disk, id), holding) in disks.iter_mut().zip(brokers.ids()).zip(holdings) {
+            let whole = holding.capacity.and(ledger.room(*id, percent));
+            // One full volume closes a broker, but is no reason for an optional move off it.
+            let lowest = if is_optional { 0 } else { i128::MIN };
+            let room = whole
+                .zip(ledger.room_on_every_volume(*id, percent))
+                .map(|(whole, even)| whole.min(even.max(lowest)));
             // Padding takes no space, so it must not close a disk that has room for all the data.
             if let Some(room) = room.filter(|room| padding == 0 || *room < data) {
                 disk.ceiling = disk.used + room;
@@ -69,7 +88,7 @@ impl<'j> Fullness<'j> {
         }
         let is_full =
             |id: &BrokerId| ledger.room(*id, ledger.preferred_percent()).is_some_and(|room| room < 0);
-        Self { brokers, disks, mean, padding, has_full_disk: brokers.ids().iter().any(is_full) }
+        Self { brokers, disks, mean, padding, has_full_disk: brokers.ids().iter().any(is_full), doubts }
     }
 
     pub(super) const fn has_sizes(&self) -> bool {
@@ -102,12 +121,22 @@ impl<'j> Fullness<'j> {
         }
     }
 
-    /// Returns a broker's level in steps of about 0.1%, so that replica counts decide between nearly equal brokers.
+    /// Returns why a broker should get no more replicas, with the changes so far.
+    pub(super) fn doubt(&self, broker: BrokerId) -> Option<Doubt> {
+        let is_full = self.disks.at(self.index(broker)).excess(0) > 0;
+        self.doubts.against_using(broker).or(is_full.then_some(Doubt::Full))
+    }
+
+    /// Returns the order in which brokers get replicas. Doubtful ones come last, and the others by their level in steps of
+    /// about 0.1%, so that replica counts decide between nearly equal brokers.
     pub(super) fn rank(&self, broker: BrokerId) -> u32 {
-        if self.has_sizes() {
-            u32::try_from(self.disks.at(self.index(broker)).level(0) >> 10).unwrap_or(u32::MAX)
-        } else {
-            0
-        }
+        let level = if self.has_sizes() { self.disks.at(self.index(broker)).level(0) >> 10 } else { 0 };
+        let tier = match self.doubt(broker) {
+            None => 0,
+            Some(Doubt::Full | Doubt::Suspect) => 1,
+            // A copy to such a broker may never finish.
+            Some(_) => 2,
+        };
+        tier * (HIGHEST_LEVEL + 1) + u32::try_from(level).unwrap_or(u32::MAX).min(HIGHEST_LEVEL)
     }
 }

@@ -2,7 +2,7 @@
 
 use super::goal::{Goal, Limits};
 use crate::{
-    analysis::{DiskLimits, Judge, KafkaVersion, Known, Sizes},
+    analysis::{DiskLimits, Doubts, Judge, KafkaVersion, Known, Ledger, Sizes},
     cluster::BrokerId,
     state::{ClusterState, PlanGoal, takes_replicas},
 };
@@ -23,6 +23,8 @@ pub(crate) struct PlanInput<'a> {
     pub(crate) rebalances: bool,
     /// Whether to skip the search for better balance and the review of the plan, neither of which changes its size.
     pub(crate) counts_only: bool,
+    /// Whether to skip the partitions that only a doubtful broker can take.
+    pub(crate) is_unattended: bool,
     /// The further facts that the plan is checked against.
     pub(crate) known: Known<'a>,
 }
@@ -47,8 +49,19 @@ impl<'a> PlanInput<'a> {
             demote: &[],
             rebalances: false,
             counts_only: false,
+            is_unattended: false,
             known: Known::default(),
         }
+    }
+
+    /// Returns the doubts about the brokers, given the disk use.
+    pub(crate) fn doubts(&self, judge: &Judge<'_>, ledger: &Ledger) -> Doubts {
+        Known { current: Some(self.current), sizes: Some(self.sizes), ..self.known }.doubts(judge, ledger)
+    }
+
+    /// Returns whether no particular replica has to move.
+    pub(super) const fn is_optional(&self) -> bool {
+        self.rebalances || matches!(self.goal, Goal::Fill(_))
     }
 
     /// Returns the goal that the plan states. A broker that is down or cordoned does not return to service.

@@ -1,16 +1,27 @@
 //! What keeps partitions from the goal: counted while a plan is made, then told.
 
-use alloc::{borrow::ToOwned as _, collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{
+    borrow::ToOwned as _,
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
 use core::fmt;
 
 use super::{answer::Unreachable, change::Change, pools::Pools};
 use crate::{
-    analysis::{BrokerStatus, Feasibility, Finding, FindingCode, Judge, KafkaVersion, Severity, VACUOUS},
-    cluster::BrokerId,
-    error::{count_of, named},
+    analysis::{
+        BrokerIndex, BrokerStatus, Doubt, END_DEPLOYMENT, Feasibility, Finding, FindingCode, Judge,
+        KafkaVersion, Severity, VACUOUS,
+    },
+    cluster::{Broker, BrokerId},
+    error::{count_of, joined, named},
     state::{PartitionState, TopicState},
     value::brief,
 };
+
+const NO_OTHER_RACK: &str = "no broker in another rack can accept a replica";
 
 /// Partitions that are left alone for one reason.
 struct LeftAlone {
@@ -60,6 +71,8 @@ pub(super) struct Obstacles {
     pub(super) internal: u64,
     /// Partitions that a limit leaves for another plan.
     pub(super) remaining: u64,
+    /// Whether no partition was left to work with.
+    pub(super) skips_all: bool,
     /// Partitions of tiered topics whose new replicas only follow.
     pub(super) tiered_followers: u64,
 }
@@ -135,6 +148,31 @@ impl Obstacles {
         self.leave(change.topic, change.now, (FindingCode::UnderReplicated, why.to_owned()));
     }
 
+    /// Records a partition that an optional move leaves alone, because a copy would block its writes.
+    pub(super) fn block_writes(&mut self, change: &Change<'_>) {
+        let why = "a copy would block writes with acks=all, because min.insync.replicas exceeds the replication factor";
+        self.leave(change.topic, change.now, (FindingCode::MinIsrNeedsAllReplicas, why.to_owned()));
+    }
+
+    /// Records a partition that no plan may name while it keeps its replica on a cordoned broker.
+    pub(super) fn keep_cordoned(&mut self, topic: &TopicState, now: &PartitionState, broker: BrokerId) {
+        let why = format!(
+            "Kafka rejects a plan that keeps a replica on cordoned broker {broker}. Remove the cordon, or drain it"
+        );
+        self.leave(topic, now, (FindingCode::UnavailableBrokerKept, why));
+    }
+
+    /// Records a partition that waits, because only a doubtful broker can take its replica.
+    pub(super) fn need_doubtful(&mut self, change: &Change<'_>, broker: BrokerId, doubt: Doubt) {
+        let advice = match doubt {
+            Doubt::Suspect => END_DEPLOYMENT,
+            Doubt::Full => "delete data, add disk space, or raise the disk limit",
+            _ => "repair that broker, or add another in its rack",
+        };
+        let why = format!("a replica would have to go to broker {broker} ({}); {advice}", doubt.label());
+        self.leave(change.topic, change.now, (FindingCode::DoubtfulBroker, why));
+    }
+
     fn leave(&mut self, topic: &TopicState, now: &PartitionState, reason: (FindingCode, String)) {
         self.left_alone.entry(reason).or_insert_with(|| LeftAlone::new(topic, now)).count += 1;
     }
@@ -160,6 +198,16 @@ impl Obstacles {
         self.unreachable.iter().map(row).collect()
     }
 
+    /// Returns the first reason for which partitions miss the goal, without their number.
+    pub(super) fn first_reason(&self, judge: &Judge<'_>) -> Option<String> {
+        if let Some((set, factor)) = self.unreachable.keys().next() {
+            return Some(shortage(judge, *set, *factor));
+        }
+        let skipped =
+            self.left_alone.iter().next().map(|((_, why), whose)| format!("{}: {why}", whose.first));
+        skipped.or_else(|| self.narrow.as_ref().map(|_| NO_OTHER_RACK.into()))
+    }
+
     /// All of it in sentences, and which rules do not count.
     pub(super) fn findings(
         &self,
@@ -172,9 +220,13 @@ impl Obstacles {
             findings.push(Finding::new(FindingCode::VacuousIsolation, Severity::Warning, VACUOUS));
         }
         let has_rules = !judge.eligibility().active_rules().is_empty();
-        let lacks =
-            |row| Finding::new(FindingCode::TooFewBrokers, Severity::Error, too_few(row, has_rules, to));
-        findings.extend(unreachable.iter().map(lacks));
+        for (row, (set, _)) in unreachable.iter().zip(self.unreachable.keys()) {
+            findings.push(Finding::new(
+                FindingCode::TooFewBrokers,
+                Severity::Error,
+                too_few(judge, row, *set, to),
+            ));
+        }
         for ((set, factor), partitions) in &self.outgrown {
             let message = format!(
                 "{} can never satisfy the rule: {} has {}, RF {factor}",
@@ -185,10 +237,14 @@ impl Obstacles {
             findings.push(Finding::new(FindingCode::TooFewBrokers, Severity::Warning, message));
         }
         for ((code, why), whose) in &self.left_alone {
-            findings.push(Finding::new(*code, Severity::Warning, format!("skipped: {whose}: {why}")));
+            // An optional move that these rule out takes nothing from the plan's safety.
+            let is_harmless =
+                matches!(code, FindingCode::MinIsrNeedsAllReplicas | FindingCode::UnavailableBrokerKept);
+            let severity = if is_harmless && !self.skips_all { Severity::Info } else { Severity::Warning };
+            findings.push(Finding::new(*code, severity, format!("skipped: {whose}: {why}")));
         }
         if let Some(whose) = &self.narrow {
-            let message = format!("too few racks: {whose}: no broker in another rack can accept a replica");
+            let message = format!("too few racks: {whose}: {NO_OTHER_RACK}");
             findings.push(Finding::new(FindingCode::RacksNarrow, Severity::Warning, message));
         }
         if self.left_narrow > 0 {
@@ -231,9 +287,9 @@ fn whose(pod: Option<&str>, has_rules: bool) -> String {
 }
 
 /// What is missing, and what would do.
-fn too_few(row: &Unreachable, has_rules: bool, to: Option<&[BrokerId]>) -> String {
+fn too_few(judge: &Judge<'_>, row: &Unreachable, set: usize, to: Option<&[BrokerId]>) -> String {
     let Unreachable { pod, replication_factor, brokers, partitions } = row;
-    let whose = whose(pod.as_deref(), has_rules);
+    let whose = whose(pod.as_deref(), !judge.eligibility().active_rules().is_empty());
     if let Some(to) = to {
         let why = if *brokers == 0 {
             format!("they must stay in {whose}")
@@ -242,11 +298,43 @@ fn too_few(row: &Unreachable, has_rules: bool, to: Option<&[BrokerId]>) -> Strin
         };
         return format!("{} cannot move to {}, because {why}", count_of("partition", *partitions), named(to));
     }
-    let missing = replication_factor.saturating_sub(*brokers).max(1);
+    let shortage = shortage(judge, set, usize::try_from(*replication_factor).unwrap_or(usize::MAX));
+    format!("{} cannot reach the goal: {shortage}", count_of("partition", *partitions))
+}
+
+/// Says that a set has too few brokers for a replication factor, and in which racks it needs more.
+fn shortage(judge: &Judge<'_>, set: usize, factor: usize) -> String {
+    let members = judge.members(set).map_or(&[][..], BrokerIndex::ids);
+    let (takers, others): (Vec<BrokerId>, Vec<_>) = members.iter().partition(|id| judge.takes_replicas(**id));
+    let racks_of = |ids: &[BrokerId]| -> BTreeSet<&str> {
+        ids.iter().filter(|_| judge.knows_racks()).filter_map(|id| judge.broker(*id)?.rack.name()).collect()
+    };
+    // The racks that the set has lost come first, and then those that only the rest of the cluster has.
+    let used = racks_of(&takers);
+    let lost = &racks_of(&others) - &used;
+    let open = if lost.is_empty() { &racks_of(&judge.lasting(judge.index().ids())) - &used } else { lost };
+    let missing = factor.saturating_sub(takers.len()).max(1);
+    let racks: Vec<String> = open.iter().map(|rack| format!("rack {}", brief(rack))).collect();
+    let place = match racks.len() {
+        0 => String::new(),
+        count if count > missing => format!(" in {}", racks.join(" or ")),
+        _ => format!(" in {}", joined(&racks)),
+    };
+    // Brokers that the set has already are the cheaper way out. `enforce` cordons those without a pod, but only in its plan.
+    let has_rules = !judge.eligibility().active_rules().is_empty();
+    let mut idle: Vec<&Broker> = others.iter().filter_map(|id| judge.broker(*id)).collect();
+    idle.retain(|it| !judge.marks().is_retiring(it.id) && (it.pod.is_some() || !has_rules));
+    let mut cheaper = String::new();
+    for (action, is_stopped) in [("start", true), ("remove the cordon of", false)] {
+        let ids: Vec<BrokerId> = idle.iter().filter(|it| it.cordoned != is_stopped).map(|it| it.id).collect();
+        if !ids.is_empty() {
+            cheaper = format!("{cheaper}{action} {}, or ", named(&ids));
+        }
+    }
     format!(
-        "{} cannot reach the goal: {whose} has {} that can take replicas, RF {replication_factor}; add {}",
-        count_of("partition", *partitions),
-        count_of("broker", *brokers),
+        "{} has {} that can take replicas, RF {factor}; {cheaper}add {}{place}",
+        whose(judge.set(set).and_then(|set| set.pod.as_deref()), has_rules),
+        count_of("broker", takers.len()),
         count_of("broker", missing)
     )
 }

@@ -2,21 +2,33 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{answer::Reassigned, goal::Goal, input::PlanInput};
+use super::{
+    answer::{PartitionMove, Reassigned},
+    goal::Goal,
+    input::PlanInput,
+};
 use crate::{
-    analysis::{FindingCode, Judge, Overview, OverviewLine, PlanEffect, Problems, Severity},
-    error::{count_of, named},
+    analysis::{Doubt, Doubts, FindingCode, Judge, Overview, OverviewLine, PlanEffect, Problems, Severity},
+    error::{count_of, joined, named},
+    state::missing,
 };
 
 impl Reassigned {
     /// Writes the overview, once the findings and causes are complete. `risks` follow the lines about the plan.
-    pub(crate) fn summarize(&mut self, judge: &Judge<'_>, input: &PlanInput<'_>, risks: Vec<OverviewLine>) {
+    pub(crate) fn summarize(
+        &mut self,
+        judge: &Judge<'_>,
+        input: &PlanInput<'_>,
+        doubts: &Doubts,
+        risks: Vec<OverviewLine>,
+    ) {
         let problems = Problems { findings: &self.findings, causes: &self.causes };
         let mut parts = Vec::new();
         let writes = input.sizes.rates.as_deref().map(OverviewLine::write_rates);
         let mut lines = Vec::new();
         if self.plan.entries.is_empty() {
             parts.push(self.why_empty());
+            lines.extend(self.doubtful(doubts));
             lines.extend(writes);
             parts.extend(problems.count().or_else(|| OverviewLine::attention(&lines)));
         } else {
@@ -33,6 +45,7 @@ impl Reassigned {
                 disks: &self.disks,
             };
             lines = effect.lines();
+            lines.extend(self.doubtful(doubts));
             lines.extend(risks);
             lines.extend(writes);
             parts.push(
@@ -43,6 +56,29 @@ impl Reassigned {
             );
         }
         self.overview = Overview::new(parts.join("; "), lines, self.not_checked.clone(), problems);
+    }
+
+    /// Names the doubtful brokers that the caller may not know of, because they run and no plan has marked them.
+    fn doubtful(&self, doubts: &Doubts) -> Option<OverviewLine> {
+        let mut omitted =
+            self.goal.as_ref().map(|goal| [&*goal.empties, &goal.fills].concat()).unwrap_or_default();
+        let mut parts = Vec::new();
+        for doubt in [Doubt::NoDirectory, Doubt::LooksStopped, Doubt::Suspect, Doubt::Full] {
+            let mut ids = missing(&doubts.brokers_with(doubt), &omitted);
+            if doubt == Doubt::Full {
+                // A full disk matters only to a plan that copies, and that does not make room on it.
+                ids.retain(|id| {
+                    let is_involved = |it: &PartitionMove| it.added.contains(id) || it.removed.contains(id);
+                    self.summary.replicas_added > 0 && !self.moves.iter().any(is_involved)
+                });
+            }
+            if !ids.is_empty() {
+                parts.push(format!("{} ({})", named(&ids), doubt.label()));
+                omitted.extend(ids);
+            }
+        }
+        let text = format!("{}, unless no other will do", joined(&parts));
+        (!parts.is_empty()).then(|| OverviewLine::new("avoids", text))
     }
 
     fn changes(&self, input: &PlanInput<'_>) -> Vec<String> {
@@ -92,6 +128,8 @@ impl Reassigned {
             "no plan: the remaining replicas cannot move now".into()
         } else if self.findings.iter().any(|it| it.severity > Severity::Info && SKIPPED.contains(&it.code)) {
             "no plan: the partitions that should change are skipped".into()
+        } else if self.obstacle.is_some() {
+            "nothing to change in the partitions that are not skipped".into()
         } else if let Some(kept) = self.findings.iter().find(|it| it.code == Code::UnavailableBrokerKept) {
             format!("nothing to change, but the replicas on {} stay unavailable", named(&kept.brokers))
         } else {

@@ -32,6 +32,8 @@ pub(super) struct Planner<'a> {
     pub(super) options: PlanOptions,
     pub(super) pools: Pools<'a>,
     pub(super) fullness: Fullness<'a>,
+    /// Whether a partition is skipped if only a doubtful broker can take its replica.
+    pub(super) is_unattended: bool,
     pub(super) budget: Budget,
     pub(super) changes: Vec<Change<'a>>,
     pub(super) obstacles: Obstacles,

@@ -14,7 +14,10 @@ use super::{
     change::{Change, RackCounts, Slot},
     load::{Load, Loads},
 };
-use crate::{analysis::Judge, cluster::BrokerId};
+use crate::{
+    analysis::{Doubts, Judge},
+    cluster::BrokerId,
+};
 
 /// The brokers of an eligible set that may take replicas, ordered by a load of type `L`.
 #[derive(Clone, Debug, Default)]
@@ -81,12 +84,21 @@ struct Member {
     sets: Vec<usize>,
     /// How many new replicas it gets.
     received: u32,
+    /// Whether it keeps the new replicas that it has, and gets no others.
+    is_closed: bool,
+}
+
+impl Member {
+    const fn is_open(&self, most_received: u32) -> bool {
+        !self.is_closed && self.received < most_received
+    }
 }
 
 /// The pools of all eligible sets, and what every broker carries.
 #[derive(Clone, Debug)]
 pub(super) struct Pools<'j> {
     judge: &'j Judge<'j>,
+    pub(super) doubts: &'j Doubts,
     loads: Loads<'j>,
     by_set: Vec<Pool>,
     members: BTreeMap<BrokerId, Member>,
@@ -98,6 +110,7 @@ impl<'j> Pools<'j> {
     /// least 1.
     pub(super) fn new(
         judge: &'j Judge<'j>,
+        doubts: &'j Doubts,
         loads: Loads<'j>,
         excluded: &[BrokerId],
         most_received: Option<u32>,
@@ -118,12 +131,28 @@ impl<'j> Pools<'j> {
             }
             all.push(pool);
         }
-        Self { judge, loads, by_set: all, members, most_received: most_received.unwrap_or(u32::MAX) }
+        Self { judge, doubts, loads, by_set: all, members, most_received: most_received.unwrap_or(u32::MAX) }
     }
 
-    /// Returns pools with the same loads that exclude other brokers.
-    pub(super) fn with_excluded(&self, excluded: &[BrokerId]) -> Self {
-        Self::new(self.judge, self.loads.clone(), excluded, None)
+    /// Returns pools with the same loads, in which no broker is excluded or closed.
+    pub(super) fn reopened(&self) -> Self {
+        Self::new(self.judge, self.doubts, self.loads.clone(), &[], None)
+    }
+
+    /// Gives the brokers for which `is_unwanted` holds no further replicas, unless a set has no others. Its second
+    /// argument is whether the broker has got any.
+    pub(super) fn close(&mut self, is_unwanted: impl Fn(BrokerId, bool) -> bool) {
+        let members = self.members.iter().filter(|(id, member)| is_unwanted(**id, member.received > 0));
+        let mut unwanted: BTreeSet<BrokerId> = members.map(|(id, _)| *id).collect();
+        for pool in &self.by_set {
+            if pool.brokers.iter().all(|id| unwanted.contains(id)) {
+                unwanted.retain(|id| !pool.brokers.contains(id));
+            }
+        }
+        for id in unwanted {
+            self.list(id, self.is_open(id).then(|| self.load(id)), None);
+            self.members.entry(id).and_modify(|member| member.is_closed = true);
+        }
     }
 
     /// Updates the disk use by which a broker is ordered.
@@ -144,7 +173,7 @@ impl<'j> Pools<'j> {
     /// Whether a broker is one of them.
     #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn has(&self, set: usize, broker: BrokerId) -> bool {
-        self.members.get(&broker).is_some_and(|member| member.sets.contains(&set))
+        self.members.get(&broker).is_some_and(|member| !member.is_closed && member.sets.contains(&set))
     }
 
     /// Returns whether a replica may become the preferred leader. A new one of a tiered topic may lack part of the log.
@@ -154,12 +183,12 @@ impl<'j> Pools<'j> {
         } else {
             change.is_in_sync(broker) && change.short.iter().all(|it| it.broker != broker)
         };
-        is_whole && self.has(change.set, broker) && !self.judge.marks().is_demoted(broker)
+        is_whole && self.has(change.set, broker) && self.doubts.against_leading(broker).is_none()
     }
 
     /// Whether it may get one more.
     pub(super) fn is_open(&self, broker: BrokerId) -> bool {
-        self.members.get(&broker).is_some_and(|member| member.received < self.most_received)
+        self.members.get(&broker).is_some_and(|member| member.is_open(self.most_received))
     }
 
     /// The brokers of each set; those of all together if some belong to several.
@@ -231,7 +260,7 @@ impl<'j> Pools<'j> {
         let (before, after) = (self.load(broker), self.load(broker).more(leader));
         let Some(member) = self.members.get_mut(&broker) else { return };
         member.received += 1;
-        let is_open = member.received < self.most_received;
+        let is_open = member.is_open(self.most_received);
         self.list(broker, Some(before), is_open.then_some(after));
         self.loads.set(broker, after);
     }
@@ -240,9 +269,9 @@ impl<'j> Pools<'j> {
     pub(super) fn take_back(&mut self, broker: BrokerId, leader: bool) {
         let (before, after) = (self.load(broker), self.load(broker).less(leader));
         let Some(member) = self.members.get_mut(&broker) else { return };
-        let was_open = member.received < self.most_received;
+        let was_open = member.is_open(self.most_received);
         member.received -= 1;
-        let is_open = member.received < self.most_received;
+        let is_open = member.is_open(self.most_received);
         self.list(broker, was_open.then_some(before), is_open.then_some(after));
         self.loads.set(broker, after);
     }

@@ -10,26 +10,9 @@ use crate::{
 };
 
 /// Returns whether the planner chooses the brokers that get replicas.
-pub(super) fn chooses_receivers(input: &PlanInput<'_>) -> bool {
+fn chooses_receivers(input: &PlanInput<'_>) -> bool {
     input.rebalances
         || (input.limits.to.is_none() && !matches!(input.goal, Goal::Fill(_) | Goal::BalanceLeaders))
-}
-
-/// The findings of a plan that more brokers might cure. The fields are compared in order.
-#[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Shortfalls {
-    errors: usize,
-    narrow_racks: usize,
-}
-
-impl Shortfalls {
-    pub(super) fn of(planned: &Reassigned) -> Self {
-        let findings = || planned.findings.iter();
-        Self {
-            errors: findings().filter(|it| it.severity == Severity::Error).count(),
-            narrow_racks: findings().filter(|it| it.code == FindingCode::RacksNarrow).count(),
-        }
-    }
 }
 
 /// Reports the brokers that the caller would expect to get replicas, and that get none.

@@ -11,7 +11,7 @@ use super::{
     planner::Planner,
 };
 use crate::{
-    analysis::Judge,
+    analysis::{Doubt, Judge},
     cluster::BrokerId,
     error::Error,
     state::{PartitionState, TopicState, repeated},
@@ -188,11 +188,12 @@ impl<'a> Planner<'a> {
         for id in self.judge.index().ids() {
             self.pools.set_rank(*id, self.fullness.rank(*id));
         }
-        changes.retain_mut(|change| {
-            let is_placed = self.fill_slots(change);
-            self.obstacles.remaining += u64::from(!is_placed);
-            is_placed
-        });
+        changes.retain_mut(|change| self.fill_slots(change));
+        // A doubtful broker has got only what no other could take. A full one that is needed stays open, so that the
+        // search can even out the excess.
+        let fullness = &self.fullness;
+        self.pools
+            .close(|id, is_needed| fullness.doubt(id).is_some_and(|it| it != Doubt::Full || !is_needed));
         if !self.fullness.has_sizes() {
             for change in &changes {
                 self.fullness.apply(change, usize::MAX, -1);
@@ -221,6 +222,14 @@ impl<'a> Planner<'a> {
             && self.judge.index().ids().iter().any(is_better)
     }
 
+    /// Returns whether an unattended plan skips a change because of a doubtful receiver, and records why.
+    fn waits_for_doubtful(&mut self, change: &Change<'_>) -> bool {
+        let receivers = change.slots.iter().filter(|slot| self.is_unattended && slot.is_new());
+        let doubtful =
+            receivers.filter_map(|slot| slot.broker()).find_map(|id| Some((id, self.fullness.doubt(id)?)));
+        doubtful.inspect(|(id, doubt)| self.obstacles.need_doubtful(change, *id, *doubt)).is_some()
+    }
+
     /// Whether there was a broker for each: a limit may have taken the last one, or the last one of a rack that the partition
     /// needs.
     fn fill_slots(&mut self, change: &mut Change<'_>) -> bool {
@@ -231,10 +240,11 @@ impl<'a> Planner<'a> {
             brokers.push(broker);
             *slot = Slot::New(Some(broker));
         }
-        if brokers.len() < change.slots.len()
+        let is_limited = brokers.len() < change.slots.len()
             || RackCounts::new(self.judge, &brokers).len() < racks
-            || self.is_crowded_by_limit(change, &brokers)
-        {
+            || self.is_crowded_by_limit(change, &brokers);
+        self.obstacles.remaining += u64::from(is_limited);
+        if is_limited || self.waits_for_doubtful(change) {
             // The partition stays as it is after all.
             self.pools.recount(&change.slots, &change.before());
             change.slots.retain(|slot| !slot.is_new());

@@ -6,7 +6,7 @@ use super::{
     answer::{PartitionMove, Reassigned},
     budget::Budget,
     change::Change,
-    fullness::Fullness,
+    fullness::{Fullness, Room},
     goal::{Goal, Limits},
     input::PlanInput,
     internal_topics::{needs_internal_topics, without_coordinators},
@@ -15,16 +15,14 @@ use super::{
     planner::Planner,
     podless::{podless_bystanders, podless_replicas},
     pools::Pools,
-    receivers::{
-        Shortfalls, chooses_receivers, filled_unnamed, kept_while_down, left_empty, moved_by_cordon,
-    },
+    receivers::{filled_unnamed, kept_while_down, left_empty, moved_by_cordon},
     search::{rebalance::Rebalanced, removals::polish, setup::Scope},
 };
 use crate::{
     analysis::{
         Counts, CurrentUse, Diff, DiskUse, Finding, FindingCode, Judge, Known, Ledger, PlanOptions, Proposal,
         Purpose, Review, Severity, Sizes, by_name, hollow_in_plan, hollow_replicas, is_shared,
-        leaders_left_skewed, plan_totals, topics_of, without_directory,
+        leaders_left_skewed, percent_tenths, plan_totals, topics_of, unknowns,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, listed, named},
@@ -34,19 +32,29 @@ use crate::{
 
 /// Returns the plan with the fewest moves that reaches a goal.
 ///
-/// Retiring brokers get replicas only if the caller names them. So do those without a working disk, unless the goal needs them.
+/// Retiring brokers get replicas only if the caller names them. So do other doubtful ones, unless the goal needs them.
 pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigned, Error> {
-    let stated = input.stated_goal(judge);
-    let mut avoided = Vec::new();
-    if chooses_receivers(input) {
-        avoided.extend(without_directory(input.sizes));
-    }
-    let planned = plan_avoiding(judge, input, &stated, &avoided)?;
-    if avoided.is_empty() || input.rebalances || Shortfalls::of(&planned) == Shortfalls::default() {
+    let sizes = if *input.goal == Goal::BalanceLeaders { &NO_SIZES } else { input.sizes };
+    let ledger = Ledger::new(input.current, sizes, input.disks);
+    let higher = ledger.percent_over_default().filter(|_| input.is_optional());
+    let higher = higher.map(|percent| (percent, ledger.clone()));
+    let planned = plan_within(judge, input, sizes, ledger.preferred_percent(), ledger)?;
+    let Some((percent, ledger)) = higher.filter(|_| planned.summary.replicas_added == 0) else {
         return Ok(planned);
-    }
-    let with_all = plan_avoiding(judge, input, &stated, &[])?;
-    Ok(if Shortfalls::of(&with_all) < Shortfalls::of(&planned) { with_all } else { planned })
+    };
+    // If all disks are nearly full, only moves over the default limit can relieve the fullest. The review warns of those.
+    let exceeding = plan_within(judge, input, sizes, percent, ledger)?;
+    Ok(if fullest_disk(&exceeding) < fullest_disk(&planned) { exceeding } else { planned })
+}
+
+/// Returns the highest disk use after a plan, in whole percent.
+fn fullest_disk(planned: &Reassigned) -> Option<i128> {
+    planned
+        .disks
+        .iter()
+        .filter_map(|disk| disk.percent_after.as_deref())
+        .map(|it| percent_tenths(it) / 10)
+        .max()
 }
 
 /// Returns the limits with the defaults of the goal.
@@ -59,27 +67,34 @@ fn limits_for(judge: &Judge<'_>, input: &PlanInput<'_>, stated: &PlanGoal) -> Li
     }
 }
 
-fn plan_avoiding(
+/// Makes a plan whose receivers stay below `percent` of their disks where they can.
+fn plan_within(
     before: &Judge<'_>,
     input: &PlanInput<'_>,
-    stated: &PlanGoal,
-    avoided: &[BrokerId],
+    sizes: &Sizes,
+    percent: u32,
+    ledger: Ledger,
 ) -> Result<Reassigned, Error> {
-    let PlanInput { goal, sizes, kafka_version, min_isr, .. } = *input;
+    let PlanInput { goal, kafka_version, min_isr, .. } = *input;
+    let stated = &input.stated_goal(before);
     let judge = &before.pursuing(stated);
+    let doubts = &input.doubts(judge, &ledger);
     let (options, limits) = (PlanOptions { min_isr, kafka_version }, &limits_for(judge, input, stated));
-    let (mut current, mut closed) = (Cow::Borrowed(input.current), avoided.to_vec());
-    closed.extend(limits.to.iter().flat_map(|to| missing(judge.index().ids(), to)));
-    let (sizes, positions) = if *goal == Goal::BalanceLeaders { (&NO_SIZES, 1) } else { (sizes, usize::MAX) };
+    let (mut current, mut positions) = (Cow::Borrowed(input.current), usize::MAX);
+    let mut closed = judge.index().ids().to_vec();
+    closed.retain(|id| match goal {
+        _ if input.rebalances => doubts.against_using(*id).is_some(),
+        Goal::BalanceLeaders => doubts.against_leading(*id).is_some(),
+        _ => limits.to.as_ref().is_some_and(|to| !to.contains(id)),
+    });
     if *goal == Goal::BalanceLeaders {
-        closed.extend(judge.marks().demoted.iter().chain(&judge.marks().suspects));
+        positions = 1;
         if limits.topics.is_some() {
             let topics = current.topics.iter().filter(|topic| limits.selects(topic)).cloned().collect();
             current = Cow::Owned(ClusterState { topics });
         }
     }
-    closed.sort_unstable();
-    let ledger = Ledger::new(input.current, sizes, input.disks);
+    let room = Room { ledger: &ledger, percent, is_optional: input.is_optional() };
     let mut loads = Loads::new(judge.index());
     for partition in current.topics.iter().flat_map(|topic| &topic.partitions) {
         loads.add(&partition.target());
@@ -90,8 +105,9 @@ fn plan_avoiding(
         sizes: input.sizes,
         limits,
         options,
-        pools: Pools::new(judge, loads, &closed, limits.max_moves_per_broker),
-        fullness: Fullness::new(judge.index(), &current, sizes, &ledger, positions),
+        pools: Pools::new(judge, doubts, loads, &closed, limits.max_moves_per_broker),
+        fullness: Fullness::new(judge.index(), &current, sizes, room, doubts, positions),
+        is_unattended: input.is_unattended,
         budget: Budget::new(limits),
         changes: Vec::new(),
         obstacles: Obstacles::default(),
@@ -106,7 +122,7 @@ fn plan_avoiding(
             planner.replace(goal)?;
             if !input.counts_only {
                 planner.search(Scope::Replacements, polish);
-                planner.order_replacements(stated, &Vec::from_iter(without_directory(sizes)));
+                planner.order_replacements(stated);
             }
         }
     }
@@ -120,8 +136,7 @@ fn plan_avoiding(
     if input.counts_only {
         return Ok(result);
     }
-    let spreads_load = input.rebalances || matches!(goal, Goal::Fill(_));
-    if spreads_load && !limits.internal_topics && !limits.has_topic_filter() {
+    if input.is_optional() && !limits.internal_topics && !limits.has_topic_filter() {
         result.findings.extend(without_coordinators(judge, input, &result));
     }
     if let Some(rebalanced) = rebalanced {
@@ -165,6 +180,10 @@ fn checked(
         result.findings.extend(podless_bystanders(judge));
         let disks = CurrentUse::new(input.disks);
         review.findings.extend(disks.findings().filter(|finding| finding.code == FindingCode::DirectorySkew));
+    }
+    // Even an empty plan claims that the racks are right.
+    if *goal == Goal::Fix && review.findings.iter().all(|it| it.code != FindingCode::RacksUnknown) {
+        review.findings.extend(unknowns::all_racks(judge).filter(|_| !input.limits.bytes_only));
     }
     result.findings.extend(filled_unnamed(judge, input, &result));
     result.findings.extend(moved_by_cordon(judge, &result));
@@ -233,6 +252,7 @@ fn unchecked(planner: Planner<'_>, is_optional: bool) -> Reassigned {
     let Planner { judge, limits, pools, mut changes, obstacles, .. } = planner;
     let (unreachable, remaining) = (obstacles.unreachable(judge, &pools), obstacles.remaining);
     let mut findings = obstacles.findings(judge, &unreachable, limits.to.as_deref());
+    let obstacle = obstacles.first_reason(judge);
     let left = count_of("partition", remaining);
     if !unreachable.is_empty() && !limits.partial && !changes.is_empty() {
         let message = format!(
@@ -257,7 +277,17 @@ fn unchecked(planner: Planner<'_>, is_optional: bool) -> Reassigned {
     let moves = changes.iter().map(move_of).collect();
     let plan = Plan { entries: changes.into_iter().map(Change::into_entry).collect() };
     let notes = execution_notes(judge, [(&plan, &rollback)]);
-    Reassigned { findings, plan, rollback, remaining, unreachable, notes, moves, ..Reassigned::default() }
+    Reassigned {
+        findings,
+        plan,
+        rollback,
+        remaining,
+        unreachable,
+        notes,
+        moves,
+        obstacle,
+        ..Reassigned::default()
+    }
 }
 
 fn move_of(change: &Change<'_>) -> PartitionMove {

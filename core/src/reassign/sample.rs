@@ -6,8 +6,14 @@
 use alloc::{vec, vec::Vec};
 
 use super::{
-    change::RackCounts, dense::Table as _, fullness::Fullness, goal::Access, input::PlanInput, load::Load,
-    pools::Pool, replace::Needs,
+    change::RackCounts,
+    dense::Table as _,
+    fullness::{Fullness, Room},
+    goal::Access,
+    input::PlanInput,
+    load::Load,
+    pools::Pool,
+    replace::Needs,
 };
 use crate::{
     analysis::{Judge, Ledger, min_isr},
@@ -26,8 +32,8 @@ pub(crate) struct Sample {
     pub(crate) state: ClusterState,
     /// Whether every kind of partition is in it.
     pub(crate) is_complete: bool,
-    /// Whether no disk is expected to overflow.
-    pub(crate) fits: bool,
+    /// The first broker whose disk is expected to pass the limit.
+    pub(crate) overflows: Option<BrokerId>,
 }
 
 /// The new replicas of one partition.
@@ -85,7 +91,7 @@ pub(crate) fn sample(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Sample,
             });
         }
     }
-    found.fits = copies.is_empty() || fit(judge, input, copies, &freed);
+    found.overflows = if copies.is_empty() { None } else { overflowing(judge, input, copies, &freed) };
     Ok(found)
 }
 
@@ -138,12 +144,18 @@ impl Copies {
     }
 }
 
-/// Puts each new replica on the emptiest broker, as the planner does before its search. Returns whether every disk
-/// that receives data stays a percent below the limit.
-fn fit(judge: &Judge<'_>, input: &PlanInput<'_>, mut copies: Vec<Copies>, freed: &[i128]) -> bool {
+/// Puts each new replica on the emptiest broker, as the planner does before its search. Returns the first broker
+/// that receives data and does not stay a percent below the limit.
+fn overflowing(
+    judge: &Judge<'_>,
+    input: &PlanInput<'_>,
+    mut copies: Vec<Copies>,
+    freed: &[i128],
+) -> Option<BrokerId> {
     let ledger = Ledger::new(input.current, input.sizes, input.disks);
-    let limit = ledger.allowed_percent().saturating_sub(1);
-    let mut fullness = Fullness::new(judge.index(), input.current, input.sizes, &ledger, usize::MAX);
+    let (percent, doubts) = (ledger.preferred_percent(), input.doubts(judge, &ledger));
+    let (limit, room) = (percent.saturating_sub(1), Room { ledger: &ledger, percent, is_optional: false });
+    let mut fullness = Fullness::new(judge.index(), input.current, input.sizes, room, &doubts, usize::MAX);
     let mut rooms = Vec::new();
     for (id, freed) in judge.index().ids().iter().zip(freed) {
         fullness.add(*id, -freed);
@@ -171,7 +183,7 @@ fn fit(judge: &Judge<'_>, input: &PlanInput<'_>, mut copies: Vec<Copies>, freed:
             fullness.add(id, size);
             rooms.update(at, |room| *room = room.map(|room| room - size));
             if size > 0 && rooms.at(at).is_some_and(|room| room < 0) {
-                return false;
+                return Some(id);
             }
             let after = load(&fullness, id);
             for (pool, members) in pools.iter_mut().zip(judge.all_members()) {
@@ -182,5 +194,5 @@ fn fit(judge: &Judge<'_>, input: &PlanInput<'_>, mut copies: Vec<Copies>, freed:
             }
         }
     }
-    true
+    None
 }

@@ -1,6 +1,10 @@
 //! Lists of broker ids, which a text may make as long as it likes: nothing here is quadratic in them.
 
-use alloc::{collections::BTreeSet, vec::Vec};
+use alloc::{
+    collections::BTreeSet,
+    string::{String, ToString},
+    vec::Vec,
+};
 
 use crate::cluster::{Broker, BrokerId};
 
@@ -41,6 +45,12 @@ pub(crate) fn ids_where(brokers: &[Broker], matching: impl Fn(&Broker) -> bool) 
         brokers.iter().filter(|broker| matching(broker)).map(|broker| broker.id).collect();
     ids.sort_unstable();
     ids
+}
+
+/// Formats ids as a `--broker-list` argument.
+#[must_use]
+pub fn broker_list_text(ids: &[BrokerId]) -> String {
+    ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }
 
 #[cfg(test)]

@@ -84,6 +84,22 @@ impl Marks {
         if goal.some_topics { self.without(&Self::restored_by(goal)) } else { self.during(goal) }
     }
 
+    /// Returns the goal of a plan's rollback, given these marks from before the plan. `old_factor` is the replication
+    /// factor that the plan's partitions had, if they all had the same.
+    ///
+    /// The emptied and demoted brokers return to service, unless they were demoted before. Those that the plan returned to
+    /// service get their marks back.
+    pub(crate) fn undoing(&self, goal: &PlanGoal, old_factor: Option<u32>) -> PlanGoal {
+        let restores = [goal.retires(), goal.leaves_demoted()].concat();
+        let (mut demotes, mut empties) = (self.demoted.clone(), self.retiring.clone());
+        demotes.retain(|id| restores.contains(id) || goal.restores.contains(id));
+        empties.retain(|id| goal.restores.contains(id));
+        // A retiring broker may have had replicas left.
+        let partial = !empties.is_empty();
+        let replication_factor = goal.replication_factor.and(old_factor);
+        PlanGoal { empties, demotes, restores, replication_factor, partial, ..PlanGoal::NONE }
+    }
+
     /// Returns both marks for each broker that a plan returns to service.
     fn restored_by(goal: &PlanGoal) -> Self {
         Self { retiring: goal.restores.clone(), demoted: goal.restores.clone(), suspects: Vec::new() }

@@ -65,12 +65,12 @@ pub(crate) use config_names::*;
 pub(crate) use disk_log::SharedName;
 pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub(crate) use facts::{
-    ClusterFacts, Configs, Coverage, Labels, Listing, Origin, Overrides, PartNotes, Rank, Scope, Source,
-    Subject,
+    ClusterFacts, Configs, Coverage, Labels, Listing, Origin, Overrides, Page, PartNotes, Rank, Scope,
+    Source, Subject,
 };
 pub use group::{Group, GroupType};
 pub(crate) use ids::ids_where;
-pub use ids::{missing, repeated};
+pub use ids::{broker_list_text, missing, repeated};
 pub use log_dirs::{FailedLogDir, LogDir, LogDirs, ReplicaSize};
 pub(crate) use marks::Marks;
 pub(crate) use name::{check_name, name_fault};

@@ -68,11 +68,4 @@ impl PlanGoal {
     pub(crate) fn leaves_demoted(&self) -> &[BrokerId] {
         if self.some_topics { &[] } else { &self.demotes }
     }
-
-    /// Returns the goal of the rollback, which returns the emptied and demoted brokers to service. `old_factor` is the
-    /// replication factor that the plan's partitions had, if they all had the same.
-    pub(crate) fn reversed(&self, old_factor: Option<u32>) -> Self {
-        let restores = [self.retires(), self.leaves_demoted()].concat();
-        Self { restores, replication_factor: self.replication_factor.and(old_factor), ..Self::NONE }
-    }
 }

@@ -30,6 +30,15 @@ impl ReplicaCounts {
         self.0.first().map(|(count, _)| *count)
     }
 
+    /// Returns the count that most partitions have, and the higher of two such. Those above `min_isr` come first.
+    pub(crate) fn usual(&self, min_isr: usize) -> Option<usize> {
+        let groups = self.0.chunk_by(|left, right| left.0 == right.0);
+        let counts = groups.filter_map(|group| Some((group.first()?.0, group.len())));
+        counts
+            .max_by_key(|(count, partitions)| (*count.min(&(min_isr + 1)), *partitions))
+            .map(|(count, _)| count)
+    }
+
     /// Returns the counts as in `2 in partition 1; 3 in partitions 0, 2`.
     pub(crate) fn in_words(&self) -> String {
         let mut parts = Vec::new();

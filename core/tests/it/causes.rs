@@ -55,7 +55,11 @@ fn one_fenced_broker_is_one_cause_with_all_that_it_did() {
         })
     );
     let lagging = cause(&answer, "REPLICAS_LAGGING").unwrap();
-    assert_eq!(lagging["message"], "replicas on broker 4 are not in sync: 1 partition is under-replicated");
+    assert_eq!(
+        lagging["message"],
+        "replicas on broker 4 are not in sync: 1 partition is under-replicated; broker 4 looks stopped, because no replica \
+         there is in sync"
+    );
     assert_eq!((&lagging["brokers"], &lagging["remedy"]), (&json!([4]), &Value::Null));
 }
 

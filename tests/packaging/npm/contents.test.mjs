@@ -16,6 +16,7 @@ const COMMON = [
   "exports.js",
   "deprecated.js",
   "error.js",
+  "export-warning.js",
   "fields.js",
   "index.d.ts",
   "index.js",

@@ -166,7 +166,8 @@ class BusiestLeader:
     bytes: int | None
     """Their size in bytes, or `None` if over a tenth of the cluster's sizes are unknown, or no partition holds data."""
     percent_of_mean: str
-    """Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions."""
+    """Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions. A compacted
+    partition counts as at most an average one."""
     sizes_unknown: int
     """Number of its partitions whose size is unknown. In the bytes, each counts as an average partition."""
     write_rate: int | None = None

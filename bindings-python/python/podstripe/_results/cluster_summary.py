@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Broker
 from .common import (
@@ -38,3 +39,17 @@ class ClusterSummary(Answer):
     """The rules and settings, or `None` if all have their defaults."""
     conflict: str | None = None
     """How the pods or rules in use differ from the published ones, or `None` if they agree or none are known."""
+    doubtful: Rows[DoubtfulBroker] = ()
+    """The brokers that get replicas or leadership only if no other will do, sorted by id."""
+
+
+@with_added_fields
+@with_key
+@dataclass(frozen=True, slots=True)
+class DoubtfulBroker:
+    """A broker that gets replicas or leadership only if no other will do."""
+
+    broker: int
+    """The broker id."""
+    reasons: tuple[str, ...]
+    """The reasons, as labels for people, such as `suspect` or `too full`."""

@@ -335,7 +335,7 @@ class Cause:
     severity: Severity
     """The highest severity among the findings."""
     message: str
-    """A human-readable description."""
+    """A human-readable description. If an audit has found no remedy that works now, it ends with the obstacle."""
     brokers: tuple[int, ...]
     """The brokers at fault, if any, ordered from most to fewest findings."""
     topics: int

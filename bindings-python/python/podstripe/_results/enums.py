@@ -184,6 +184,8 @@ WarningCode = Literal[
     "POD_RACKS_NARROW",
     "SINGLE_REPLICA",
     "SUSPECT_BROKER",
+    "RULE_CONFLICT",
+    "RACK_RETIRING",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -214,6 +216,7 @@ FindingCode = Literal[
     "DISK_PEAK",
     "DISK_SKEW",
     "DISK_USE_HIGH",
+    "DOUBTFUL_BROKER",
     "DRAINED_BROKER",
     "DRAIN_INCOMPLETE",
     "DUPLICATE_REPLICA",
@@ -286,6 +289,7 @@ FindingCode = Literal[
     "RACKS_UNBALANCED",
     "RACKS_UNKNOWN",
     "RACK_DEPENDENCY",
+    "RACK_RETIRING",
     "REASSIGNMENT_IN_FLIGHT",
     "REASSIGNMENT_STUCK",
     "REDUNDANCY_REDUCED",

@@ -28,11 +28,13 @@ class Recommendation(Answer):
     """The recommended canary pod and interval, with alternatives."""
 
     verdict: Verdict
-    """The overall result: fine if a choice works and the input is complete."""
+    """The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that
+    `apply` accepts."""
     counts: Counts
     """The number of findings of each severity."""
     findings: Rows[Finding]
-    """Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings."""
+    """Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings.
+    Those of the first choice that affect the verdict are repeated here."""
     pod: str
     """The name of the canary pod."""
     max_exposure_percent: int

@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::{
     analysis::{Condition, Finding, FindingCode, Judge, Outage, Severity, in_sync},
     cluster::BrokerId,
-    error::count_of,
+    error::{count_of, named},
     state::PartitionState,
 };
 
@@ -124,12 +124,24 @@ impl<'a> Failures<'a> {
     /// Reports the partitions that cannot survive the failure of a rack, however the current brokers are used.
     pub(super) fn rack_dependency(&self) -> Option<Finding> {
         let partitions = count_of("partition", self.short_of_racks);
-        let message = match self.most_racks {
+        let mut message = match self.most_racks {
             1 => format!("the brokers of {partitions} are all in one rack"),
             racks => {
                 format!("with only {racks} racks to use, the writes of {partitions} depend on a single rack")
             }
         };
+        let judge = self.judge;
+        let is_in_use = |rack| {
+            judge.index().ids().iter().any(|id| judge.takes_replicas(*id) && judge.rack_number(*id) == rack)
+        };
+        let mut unused = judge.marks().retiring.clone();
+        unused.retain(|id| judge.is_up(*id) && !is_in_use(judge.rack_number(*id)));
+        if !unused.is_empty() {
+            message = format!(
+                "{message}; another rack has only retiring {}, which fill can return to service",
+                named(&unused)
+            );
+        }
         (self.short_of_racks > 0).then(|| Finding::new(FindingCode::RackDependency, Severity::Info, message))
     }
 }

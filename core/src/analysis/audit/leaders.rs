@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// A broker is too busy from this level, as it is for the counts of leaders and replicas.
-pub(super) const TOO_BUSY: i128 = FAIR + FAIR / 2;
+pub(crate) const TOO_BUSY: i128 = FAIR + FAIR / 2;
 /// The busiest brokers for which other leaders are looked for.
 const MOST_BROKERS: usize = 8;
 /// Sizes are used if at most one in this many is unknown, such as those of a topic that has just been created.
@@ -38,7 +38,8 @@ pub struct BusiestLeader {
     pub partitions: u64,
     /// Their size in bytes, or `None` if over a tenth of the cluster's sizes are unknown, or no partition holds data.
     pub bytes: Option<Decimal>,
-    /// Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions.
+    /// Its load as a percentage of the mean: its write rate, or else its bytes, or else its partitions. A
+    /// compacted partition counts as at most an average one.
     pub percent_of_mean: String,
     /// Number of its partitions whose size is unknown. In the bytes, each counts as an average partition.
     pub sizes_unknown: u64,
@@ -75,6 +76,8 @@ struct Led {
     partitions: u64,
     sizes_unknown: u64,
     bytes: i128,
+    /// The part of the bytes that stands in for traffic.
+    load: i128,
     /// In bytes per second. It stays 0 without usable rates.
     writes: i128,
 }
@@ -103,7 +106,7 @@ impl<'a> Leadership<'a> {
         for now in &topic.partitions {
             let target = now.target();
             let Some(leader) = self.live_leader(now, &target) else { continue };
-            let load = Led::of(now, leader, sizes);
+            let load = Led::of(topic, now, leader, sizes);
             count(&mut self.current, index.place(leader), load, 1);
             count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), load, 1);
         }
@@ -115,10 +118,16 @@ impl<'a> Leadership<'a> {
     }
 
     /// Gives a partition that has been counted the first of these replicas as its preferred leader.
-    pub(crate) fn reorder(&mut self, now: &PartitionState, replicas: &[BrokerId], sizes: TopicSizes<'_>) {
+    pub(crate) fn reorder(
+        &mut self,
+        topic: &TopicState,
+        now: &PartitionState,
+        replicas: &[BrokerId],
+        sizes: TopicSizes<'_>,
+    ) {
         let target = now.target();
         let Some(leader) = self.live_leader(now, &target) else { return };
-        let load = Led::of(now, leader, sizes);
+        let load = Led::of(topic, now, leader, sizes);
         let index = self.judge.index();
         count(&mut self.preferred, target.first().and_then(|id| index.place(*id)), load, -1);
         count(&mut self.preferred, replicas.first().and_then(|id| index.place(*id)), load, 1);
@@ -151,10 +160,10 @@ impl<'a> Leadership<'a> {
     }
 
     fn busiest_of(&self, brokers: &[Led]) -> Option<BusiestLeader> {
-        let bytes = estimated_bytes(brokers);
+        let (bytes, by_size) = (estimated(brokers, |led| led.bytes), estimated(brokers, |led| led.load));
         let counts: Vec<i128> = brokers.iter().map(|led| led.partitions.into()).collect();
         let written = written_bytes(brokers);
-        let loads = self.ranked(written.as_ref().or(bytes.as_ref()).unwrap_or(&counts));
+        let loads = self.ranked(written.as_ref().or(by_size.as_ref()).unwrap_or(&counts));
         let Load { at, broker, level, .. } = *loads.first().filter(|it| it.level > 0)?;
         let Led { partitions, sizes_unknown, writes, .. } = *brokers.get(at)?;
         Some(BusiestLeader {
@@ -172,7 +181,7 @@ impl<'a> Leadership<'a> {
     pub(super) fn hot_leader(&self, cluster: Relief<'_>) -> Option<Finding> {
         let (bytes, amount) = match written_bytes(&self.preferred) {
             Some(bytes) => (bytes, "write traffic"),
-            None => (estimated_bytes(&self.preferred)?, "data"),
+            None => (estimated(&self.preferred, |led| led.load)?, "data"),
         };
         let loads = self.ranked(&bytes);
         for hot in loads.iter().take(MOST_BROKERS).take_while(|it| it.level >= TOO_BUSY) {
@@ -225,7 +234,9 @@ impl<'a> Leadership<'a> {
                     && (moves_internal || !is_internal(&topic.name))
                     && cluster.is_free(topic, now)
                 {
-                    led.extend(cluster.sizes.of(topic).leader_load(now).map(|size| (i128::from(size), now)));
+                    led.extend(
+                        cluster.sizes.of(topic).leader_load(topic, now).map(|size| (i128::from(size), now)),
+                    );
                 }
             }
         }
@@ -241,7 +252,10 @@ impl<'a> Leadership<'a> {
         let group = self.group_of(load.broker);
         for (size, now) in led {
             let followers = now.replicas.iter().copied().filter(|id| {
-                *id != load.broker && self.judge.takes_leaders(*id) && self.group_of(*id) == group
+                *id != load.broker
+                    && cluster.doubts.against_leading(*id).is_none()
+                    && self.judge.is_up(*id)
+                    && self.group_of(*id) == group
             });
             let places = followers.filter_map(|id| self.judge.index().place(id));
             let emptiest = places.min_by_key(|at| bytes.get(*at));
@@ -296,12 +310,13 @@ struct Load {
 
 impl Led {
     /// Returns the load of one partition. Its size is that of the leader's replica, if that is known.
-    fn of(now: &PartitionState, leader: BrokerId, sizes: TopicSizes<'_>) -> Self {
+    fn of(topic: &TopicState, now: &PartitionState, leader: BrokerId, sizes: TopicSizes<'_>) -> Self {
         let size = sizes.replica(now, leader).or_else(|| sizes.partition(now));
         Self {
             partitions: 1,
             sizes_unknown: size.is_none().into(),
             bytes: size.unwrap_or(0).into(),
+            load: sizes.size_as_load(topic, size.unwrap_or(0)).into(),
             writes: sizes.traffic(now).unwrap_or(0).into(),
         }
     }
@@ -313,6 +328,7 @@ fn count(brokers: &mut [Led], at: Option<usize>, partition: Led, sign: i64) {
     led.partitions = led.partitions.saturating_add_signed(sign);
     led.sizes_unknown = led.sizes_unknown.saturating_add_signed(partition.sizes_unknown.cast_signed() * sign);
     led.bytes += partition.bytes * i128::from(sign);
+    led.load += partition.load * i128::from(sign);
     led.writes += partition.writes * i128::from(sign);
 }
 
@@ -323,15 +339,15 @@ fn written_bytes(brokers: &[Led]) -> Option<Vec<i128>> {
 }
 
 /// Returns the bytes of each broker, with the mean in place of an unknown size. Returns `None` if too little is known.
-fn estimated_bytes(brokers: &[Led]) -> Option<Vec<i128>> {
+fn estimated(brokers: &[Led], bytes_of: fn(&Led) -> i128) -> Option<Vec<i128>> {
     let partitions: i128 = brokers.iter().map(|led| i128::from(led.partitions)).sum();
     let unknown: i128 = brokers.iter().map(|led| i128::from(led.sizes_unknown)).sum();
-    let bytes: i128 = brokers.iter().map(|led| led.bytes).sum();
+    let bytes: i128 = brokers.iter().map(bytes_of).sum();
     if bytes == 0 || unknown * UNKNOWN_ONE_IN > partitions {
         return None;
     }
     let mean = bytes.checked_div(partitions - unknown)?;
-    Some(brokers.iter().map(|led| led.bytes + mean * i128::from(led.sizes_unknown)).collect())
+    Some(brokers.iter().map(|led| bytes_of(led) + mean * i128::from(led.sizes_unknown)).collect())
 }
 
 fn add_to(sums: &mut [i128], at: Option<usize>, amount: i128) {

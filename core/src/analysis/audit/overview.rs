@@ -90,6 +90,7 @@ impl Audit {
     fn quorum_line(&self) -> Option<OverviewLine> {
         let finding = self.findings.iter().find(|it| it.code == FindingCode::QuorumAtRisk)?;
         let text = match finding.severity {
+            Severity::Info if !finding.brokers.is_empty() => "a voter is retiring",
             Severity::Info => "one failure can take its majority",
             _ => "a voter is down or behind",
         };

@@ -3,21 +3,27 @@
 use alloc::{format, string::String, vec, vec::Vec};
 
 use crate::{
-    analysis::{Finding, FindingCode, Judge, NotChecked, QuorumReach, Severity},
+    analysis::{Finding, FindingCode, Judge, NotChecked, QuorumReach, Severity, retired_voters},
     cluster::BrokerId,
-    error::listed,
+    error::{listed, plural},
     state::{ClusterState, Quorum, missing},
     value::brief,
 };
 
-/// Reports the voters that are down or behind, or else a broker or rack that the majority depends on.
+/// Reports the voters that are down, behind or retiring, or else a broker or rack that the majority depends on.
 pub(super) fn quorum_at_risk(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum) -> Option<Finding> {
     let unhealthy = missing(&quorum.voters, &judge.healthy_voters(current, quorum));
     if !unhealthy.is_empty() {
         // It is no error, because the output of `--status` does not say which of the followers is behind.
-        let message =
-            format!("the controller quorum has a voter that is down or behind; check {}", listed(&unhealthy));
+        let message = format!(
+            "the controller quorum has a voter that is down or behind; check node{} {}",
+            plural(unhealthy.len()),
+            listed(&unhealthy)
+        );
         return Some(Finding::new(FindingCode::QuorumAtRisk, Severity::Warning, message));
+    }
+    if let Some(finding) = retired_voters(&quorum.voters, &judge.marks().retiring) {
+        return Some(finding);
     }
     let message = format!(
         "if {} fails, the controller quorum loses its majority, and no partition can get a new leader",
@@ -26,11 +32,16 @@ pub(super) fn quorum_at_risk(judge: &Judge<'_>, current: &ClusterState, quorum: 
     Some(Finding::new(FindingCode::QuorumAtRisk, Severity::Info, message))
 }
 
-/// Names a broker, or else a rack, without which the quorum has no majority. The racks of dedicated controllers are unknown.
+/// Names a voter, or else a rack, without which the quorum has no majority. The racks of dedicated controllers are unknown.
 fn vital_part(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum) -> Option<String> {
     let is_lost_without = |fails: &dyn Fn(BrokerId) -> bool| {
         QuorumReach::new(judge, current, quorum, fails).keeps_majority == Some(false)
     };
+    if let [only] = quorum.voters.as_slice()
+        && judge.broker(*only).is_none()
+    {
+        return Some(format!("controller {only}"));
+    }
     let brokers: Vec<BrokerId> = quorum.voters.iter().copied().filter(|id| judge.is_up(*id)).collect();
     // All voters are healthy, so one stands for all.
     let first = *brokers.first()?;

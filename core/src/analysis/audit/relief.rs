@@ -3,11 +3,11 @@
 //! The planners for balance choose their moves freely, so no bound proves their result. One greedy pass over the
 //! broker's partitions shows that such a plan is possible, at a small part of the cost of making it.
 
-use alloc::vec::Vec;
+use alloc::{format, string::String, vec::Vec};
 
 use crate::{
     analysis::{
-        Condition, Judge, Ledger, Sizes,
+        Condition, Doubts, Judge, Ledger, Sizes,
         fair_share::tolerance::{FAIR, HIGHEST, trifle},
         is_wasteful, keeps_racks,
     },
@@ -38,12 +38,13 @@ pub(crate) struct Relief<'a> {
     pub(crate) current: &'a ClusterState,
     pub(crate) sizes: &'a Sizes,
     pub(crate) ledger: &'a Ledger,
+    pub(crate) doubts: &'a Doubts,
 }
 
 impl Relief<'_> {
     /// Returns whether moves within its pod can bring a broker's disk below the limit. `is_full` means that the planners
     /// use the same limit.
-    pub(crate) fn frees_disk(&self, giver: BrokerId, is_full: bool) -> bool {
+    pub(crate) fn frees_disk(&self, giver: BrokerId, is_full: bool, moves_internal: bool) -> bool {
         let limit = self.ledger.preferred_percent();
         // `rebalance` leaves a broker alone that is within the tolerance of its pod's mean.
         let highest_mean = u32::try_from(i128::from(limit) * FAIR / HIGHEST).unwrap_or(0);
@@ -55,7 +56,18 @@ impl Relief<'_> {
         // Unless a disk is full, the tolerance applies to the share that the racks allow, which may be far above that mean.
         let goal = if is_full { limit } else { highest_mean };
         let room = |id| self.ledger.room(id, goal);
-        self.sheds_bytes(giver, room(giver).map_or(0, |room| -room), &room)
+        self.sheds_bytes(giver, room(giver).map_or(0, |room| -room), &room, moves_internal)
+    }
+
+    /// Says why no rebalance frees a broker's disk.
+    pub(crate) fn why_full(&self, broker: BrokerId) -> String {
+        if let Some(doubt) = self.doubts.against_using(broker) {
+            format!("it leaves out broker {broker} ({}), which only drain empties", doubt.label())
+        } else if self.ledger.holding(broker).is_some_and(|it| it.other_files > it.bytes) {
+            format!("most of the data on the disk of broker {broker} is in files other than replicas")
+        } else {
+            format!("the other brokers in {} cannot take enough data", self.judge.place_of(broker))
+        }
     }
 
     /// Returns whether the brokers of its pod can take `surplus` from a broker, given the room that each has.
@@ -64,11 +76,13 @@ impl Relief<'_> {
         giver: BrokerId,
         surplus: i128,
         room: &dyn Fn(BrokerId) -> Option<i128>,
+        moves_internal: bool,
     ) -> bool {
         let takers = self
             .peers(giver)
             .filter_map(|broker| Some(Taker { broker, count: i128::MAX, bytes: room(broker)? }));
-        self.judge.takes_replicas(giver) && self.sheds(giver, Burden::Bytes, surplus, takers.collect(), false)
+        self.doubts.against_using(giver).is_none()
+            && self.sheds(giver, Burden::Bytes, surplus, takers.collect(), moves_internal)
     }
 
     /// Returns the brokers of a broker's pod that take replicas.
@@ -79,7 +93,7 @@ impl Relief<'_> {
             .ids()
             .iter()
             .copied()
-            .filter(move |id| pod_of(*id) == pod_of(of) && self.judge.takes_replicas(*id))
+            .filter(move |id| pod_of(*id) == pod_of(of) && self.doubts.against_using(*id).is_none())
     }
 
     /// Returns whether the takers can take `surplus` from a broker, without breaking a rule or losing a rack.

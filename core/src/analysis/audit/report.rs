@@ -27,24 +27,27 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerLoad, Condition, Counts, DiskLimits, Feasibility, Finding, FindingCode, Judge, KafkaVersion,
-        Ledger, NotChecked, Severity, ShortReplicas, Sizes,
+        BrokerLoad, Condition, Counts, DiskLimits, Doubt, Doubts, Feasibility, Finding, FindingCode, Judge,
+        KafkaVersion, Ledger, NotChecked, Severity, ShortReplicas, Sizes,
         balance::SetCount,
         by_name, causes,
         causes::remedy::Aims,
-        failed_directories, incomplete_demotion, incomplete_drain,
+        failed_directories, incomplete_demotion, incomplete_drain, never_in_sync,
         partitions::{
             blocked_writes::has_too_few_replicas,
             checks::{About, PODLESS, VACUOUS, ignored_rules, mixed_factors, narrow_pod, needs_all_replicas},
             condition::{is_electable, lagging},
             min_isr::known_min_isr,
         },
+        place_of, quorum_in_pod,
         special_topics::single_replica,
-        suspect_brokers,
+        suspect_brokers, topics_of,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
-    state::{ClusterState, Leader, NO_SIZES, PartitionState, Quorum, ReplicaCounts, Row, TopicState},
+    state::{
+        ClusterState, Leader, NO_SIZES, PartitionState, Quorum, ReplicaCounts, Row, TopicState, missing,
+    },
 };
 
 /// Options for an audit.
@@ -83,8 +86,14 @@ pub(crate) fn audit_with(
         walk.topic(topic, options, sizes)?;
     }
     let ledger = &Ledger::new(&ClusterState::default(), sizes, disks);
-    let aims = walk.end(options, Relief { judge, current: state, sizes, ledger });
+    let out_of_sync =
+        if walk.health.health().under_replicated == Some(0) { BTreeSet::new() } else { never_in_sync(state) };
+    let doubts = &Doubts::new(judge, &out_of_sync, sizes, ledger);
+    let aims = walk.end(options, Relief { judge, current: state, sizes, ledger, doubts });
+    blame_stopped(&mut audit.findings, state, &aims.stopped);
     audit.findings.extend(quorum.and_then(|quorum| quorum_at_risk(judge, state, quorum)));
+    let in_pod = quorum.and_then(|quorum| quorum_in_pod(state, judge, &judge.isolated_brokers(), quorum));
+    audit.findings.extend(in_pod.map(|finding| Finding { severity: Severity::Info, ..finding }));
     audit.not_checked.extend(unchecked_quorum(judge, quorum));
     audit.disks = ledger.rows();
     if audit.health.moving > 0 {
@@ -95,6 +104,21 @@ pub(crate) fn audit_with(
     audit.verdict = audit.counts.verdict();
     audit.isolation.conclude(state, &audit.findings);
     Ok(audit)
+}
+
+/// Adds the brokers that look stopped to the findings of their offline partitions, in whose ISR they remain.
+fn blame_stopped(findings: &mut [Finding], state: &ClusterState, stopped: &[BrokerId]) {
+    if stopped.is_empty() {
+        return;
+    }
+    let topics = topics_of(state);
+    for finding in findings.iter_mut().filter(|it| it.code == FindingCode::OfflinePartition) {
+        let topic = finding.topic.as_deref().and_then(|name| topics.get(name));
+        let now =
+            topic.zip(finding.partition).and_then(|(topic, id)| topic.partitions.get(place_of(topic, id)?));
+        let others = missing(now.map_or(&[], |now| &now.replicas), &finding.brokers);
+        finding.brokers.extend(others.into_iter().filter(|id| stopped.contains(id)));
+    }
 }
 
 struct Walk<'a> {
@@ -207,6 +231,9 @@ impl<'a> Walk<'a> {
         if factors.mixed || !is_wanted && !topic.partitions.is_empty() {
             let counts = topic.replica_counts();
             mixed_factors(&topic.name, &counts, &mut self.out.findings);
+            self.aims
+                .usual_factors
+                .extend(counts.usual(min_isr as usize).map(|it| (topic.name.clone(), it as u64)));
             if let Some(wanted) = options.replication_factor.filter(|_| !is_wanted) {
                 self.out.findings.push(other_factor(&topic.name, wanted, &counts));
             }
@@ -360,6 +387,7 @@ impl<'a> Walk<'a> {
             }
             findings.push(Finding::new(FindingCode::LeadersNotPreferred, Severity::Info, message));
         }
+        self.aims.stopped = cluster.doubts.brokers_with(Doubt::LooksStopped);
         self.aims.brokers = self.judge.index().ids().len() as u64;
         self.aims.replication_factor = options.replication_factor.map(|factor| factor as u64);
         self.aims

@@ -81,7 +81,8 @@ impl Relief<'_> {
             let room = self.ledger.room(broker, limit).filter(|_| skew.code == FindingCode::ReplicaSkew);
             Taker { broker, count: i128::from(fair) - i128::from(count), bytes: room.unwrap_or(i128::MAX) }
         });
-        takers.filter(|taker| taker.count > 0 && taker.bytes > 0)
+        // `fill` would also end a demotion.
+        takers.filter(|it| it.count > 0 && it.bytes > 0 && self.doubts.against_leading(it.broker).is_none())
     }
 
     /// Returns whether moves can bring the most loaded broker below 1.5 times its share.
@@ -101,7 +102,7 @@ impl Relief<'_> {
         let room = |id| loads.iter().find(|it| it.broker == id).map(|it| it.disk.share - it.disk.used);
         if disk.level(0) <= FAR_ABOVE
             || is_full
-            || !self.sheds_bytes(broker, (disk.used - disk.share) / 2, &room)
+            || !self.sheds_bytes(broker, (disk.used - disk.share) / 2, &room, false)
         {
             return None;
         }
@@ -117,6 +118,7 @@ impl Relief<'_> {
         let is_underused = |it: &&Portion| {
             it.is_far_below()
                 && !lacks_pod(it.broker)
+                && self.doubts.against_leading(it.broker).is_none()
                 && loads
                     .iter()
                     .find(|load| load.broker == it.broker)

@@ -17,10 +17,15 @@ pub(super) fn leftover_throttle(topic: &TopicState) -> Option<Finding> {
     }
     // Reassignment tools list single replicas, so a wildcard is more likely a standing policy.
     let is_policy = lists.iter().all(|list| matches!(*list, "" | "*"));
+    let [leaders, followers] = THROTTLED_REPLICAS;
+    let advice = if is_policy {
+        format!("unless that is intended, delete {leaders} and {followers} with kafka-configs")
+    } else {
+        "remove the throttles with podstripe apply --clear-throttles".into()
+    };
     let message = format_args!(
-        "{}: replicas are throttled but none is moving, so they may catch up slowly after a restart; delete {} and {} \
-         with kafka-configs",
-        topic.name, THROTTLED_REPLICAS[0], THROTTLED_REPLICAS[1]
+        "{}: replicas are throttled but none is moving, so they may catch up slowly after a restart; {advice}",
+        topic.name
     );
     let severity = if is_policy { Severity::Info } else { Severity::Warning };
     Some(Finding::new(FindingCode::ThrottleLeftBehind, severity, message).with_topic(&topic.name))

@@ -150,7 +150,7 @@ impl Totals {
         let sizes = sizes.of(topic);
         for now in &topic.partitions {
             self.lagging += sign * i32::from(now.may_lag() || now.leader == Leader::None);
-            let (target, size) = (now.target(), sizes.leader_load(now).unwrap_or(0));
+            let (target, size) = (now.target(), sizes.leader_load(topic, now).unwrap_or(0));
             for id in target.iter() {
                 if let Some(total) = self.index.place(*id).and_then(|at| self.brokers.get_mut(at)) {
                     total.replicas += sign;

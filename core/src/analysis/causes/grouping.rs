@@ -33,7 +33,7 @@ use core::cmp::Reverse;
 use serde::Serialize;
 
 use super::{
-    messages::{START_OR_ELECT, START_OR_LOSE, advice, several},
+    messages::{START_OR_CHECK, START_OR_ELECT, START_OR_LOSE, advice, several},
     remedy::{Aims, Remedy, remedy},
 };
 use crate::{
@@ -62,7 +62,7 @@ pub struct Cause {
     pub code: FindingCode,
     /// The highest severity among the findings.
     pub severity: Severity,
-    /// A human-readable description.
+    /// A human-readable description. If an audit has found no remedy that works now, it ends with the obstacle.
     pub message: String,
     /// The brokers at fault, if any, ordered from most to fewest findings.
     pub brokers: Vec<BrokerId>,
@@ -83,25 +83,38 @@ pub struct Cause {
 }
 
 impl Cause {
-    /// Records whether the remedy is proven. With `None`, removes it and the advice that describes it.
-    pub(crate) fn settle_remedy(&mut self, is_proven: Option<bool>) {
-        self.remedy_proven = is_proven;
-        if is_proven.is_some() {
-            return;
-        }
+    /// Removes the remedy and the advice that describes it, and appends its obstacle to the message.
+    pub(crate) fn withdraw_remedy(&mut self, obstacle: &str) {
+        let call = match self.code.remedy_call().unwrap_or("a plan") {
+            "balanceLeaders" => "balance-leaders",
+            "changeReplicationFactor" => "change-replication-factor",
+            call => call,
+        };
+        self.message = format!("{}; {call} cannot help now: {obstacle}", self.message);
         self.remedy = None;
         self.advice = match self.code {
-            _ if self.findings.contains_key(&FindingCode::OfflinePartition) => self.advice,
-            FindingCode::BrokerFenced | FindingCode::BrokerNotRegistered => Some("start the broker"),
-            FindingCode::UnreplicatedTopic => self.advice,
+            FindingCode::BrokerFenced | FindingCode::BrokerNotRegistered => {
+                Some("start the broker, or replace it")
+            }
+            FindingCode::DirectoryNearlyFull | FindingCode::DiskUseHigh => {
+                Some("delete data, or add disk space or brokers")
+            }
+            FindingCode::MinIsrNeedsAllReplicas => {
+                Some("lower min.insync.replicas, if fewer copies of a write are enough")
+            }
             FindingCode::RacksNarrow => {
                 Some("run fix once the other racks have enough brokers and disk space")
             }
-            FindingCode::DirectoryNearlyFull | FindingCode::DiskUseHigh => {
-                Some("add brokers or disk space, or delete data")
-            }
+            FindingCode::UnreplicatedTopic => self.advice,
             _ => None,
         };
+    }
+
+    /// Removes the remedy, because another cause must be resolved first.
+    pub(crate) fn postpone_remedy(&mut self, first: &Self) {
+        let summary = first.message.split([':', ';']).next().unwrap_or_default();
+        self.withdraw_remedy(&format!("another problem comes first ({summary})"));
+        self.advice = Some("resolve that problem, and audit again");
     }
 }
 
@@ -137,12 +150,16 @@ pub(crate) fn causes(findings: &mut [Finding], judge: Option<&Judge<'_>>, aims: 
     let mut groups: Vec<Group<'_>> = Vec::new();
     let failed = findings.iter().find(|finding| finding.code == FindingCode::LogDirectoryFailed);
     let failed = failed.map(|finding| finding.brokers.clone()).unwrap_or_default();
+    let stopped = aims.map_or(&[][..], |aims| &aims.stopped);
     for finding in &mut *findings {
         finding.cause = Some(match cause_of(finding, judge) {
             FindingCode::ReplicasLagging | FindingCode::OfflinePartition
                 if finding.brokers.iter().any(|id| failed.contains(id)) =>
             {
                 FindingCode::LogDirectoryFailed
+            }
+            FindingCode::OfflinePartition if finding.brokers.iter().any(|id| stopped.contains(id)) => {
+                FindingCode::ReplicasLagging
             }
             cause => cause,
         });
@@ -296,6 +313,7 @@ impl<'f> Group<'f> {
             || matches!(
                 self.code,
                 FindingCode::PodlessBroker
+                    | FindingCode::DrainIncomplete
                     | FindingCode::LeaderSkew
                     | FindingCode::ReplicaSkew
                     | FindingCode::UnderusedBroker
@@ -326,13 +344,22 @@ impl<'f> Group<'f> {
             self.brokers.iter().map(|(id, count)| (*id, *count)).collect();
         brokers.order_by_key(|(_, count)| Reverse(*count));
         let brokers: Vec<BrokerId> = brokers.into_iter().map(|(id, _)| id).collect();
+        let mut stopped = aims.map(|aims| aims.stopped.clone()).unwrap_or_default();
+        stopped.retain(|id| self.code == FindingCode::ReplicasLagging && brokers.contains(id));
+        let (mut message, mut advice) = (self.message(&brokers, aims.is_some()), self.advice(aims.is_some()));
+        if !stopped.is_empty() {
+            let look = if stopped.len() == 1 { "looks" } else { "look" };
+            message =
+                format!("{message}; {} {look} stopped, because no replica there is in sync", named(&stopped));
+            advice = Some(START_OR_CHECK);
+        }
         Cause {
             code: self.code,
             severity: self.severity,
-            message: self.message(&brokers),
+            message,
             topics: self.topics.len() as u64,
             partitions: self.partitions.count,
-            advice: self.advice(aims.is_some()),
+            advice,
             remedy: aims.and_then(|aims| remedy(self.code, &self.codes, &brokers, &self.topics, aims)),
             remedy_proven: None,
             brokers,
@@ -353,19 +380,30 @@ impl<'f> Group<'f> {
                 "use brokers in more racks, and add some first if necessary"
             });
         }
+        if is_audit && self.code == FindingCode::IsolationBroken {
+            return Some("move the replicas to brokers that the rules allow");
+        }
         if !is_audit && is_down {
             return Some("start the broker, or use another one in the plan");
         }
         advice(self.code)
     }
 
-    fn message(&self, brokers: &[BrokerId]) -> String {
+    fn message(&self, brokers: &[BrokerId], is_audit: bool) -> String {
         let Some(state) = self.state() else {
             let counts = [self.partitions.count, self.topics.len() as u64, self.count];
             let count = counts.into_iter().find(|count| *count > 0).unwrap_or_default();
+            let is_of_cluster = matches!(
+                self.code,
+                FindingCode::IsolationBroken | FindingCode::RacksNarrow | FindingCode::MinIsrNeedsAllReplicas
+            );
             // Of one thing, its finding says it best.
             return match several(self.code).filter(|_| count > 1) {
                 None => self.first.message.clone(),
+                // The cluster may have more of these than the change touches.
+                Some((noun, what)) if !is_audit && is_of_cluster => {
+                    format!("{} in the plan {what}", count_of(noun, count))
+                }
                 Some((noun, what)) => format!("{} {what}", count_of(noun, count)),
             };
         };

@@ -42,7 +42,10 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::SharedTopicIsolated => ("topic", "that every pod depends on move into an isolated pod"),
         FindingCode::DiskSkew => ("pod", "have a broker with far more than its share of the data"),
         FindingCode::DiskFull => ("broker", "would run out of disk space"),
-        FindingCode::DiskNearlyFull => ("broker", "would use more than 90% of their disks"),
+        FindingCode::DiskNearlyFull => (
+            "broker",
+            "get replicas and would use more than the 90% of their disks that apply allows by default",
+        ),
         FindingCode::DiskPeak => ("broker", "could run out of disk space if all moves run at once"),
         FindingCode::PlanStale => ("partition", "have changed since the plan was made"),
         FindingCode::MoveBlocksWrites => {
@@ -95,6 +98,9 @@ pub(crate) const START_OR_ELECT: &str = "start the broker. If it is gone for goo
 pub(crate) const START_OR_LOSE: &str =
     "start the broker, and keep its disks: without them, the offline partitions' data is lost";
 
+/// The way out if a broker is listed as running, and none of its replicas is in sync.
+pub(crate) const START_OR_CHECK: &str = "start the broker, and keep its disks. If it is running, check its disks, network and replication throttle";
+
 /// Returns the suggested fix for a cause.
 pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
     Some(match code {
@@ -110,14 +116,18 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         }
         FindingCode::VacuousIsolation => "leave at least one pod without a rule",
         FindingCode::RacksUnknown => "specify the rack of each broker",
+        FindingCode::DrainIncomplete => "finish the drain before you remove a broker",
         FindingCode::DuplicateReplica => "replace the duplicate replica",
-        FindingCode::IsolationBroken => "move the replicas to brokers that the rules allow",
+        FindingCode::IsolationBroken => "use brokers that the rules allow, or plan with isolate",
         FindingCode::RacksNarrow => "move replicas to racks that their partitions do not use yet",
-        FindingCode::ReassignmentStuck => "cancel the reassignment with kafka-reassign-partitions --cancel",
-        FindingCode::LogDirectoryFailed => "repair or replace the disk, and then restart the broker",
-        FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica | FindingCode::UnreplicatedTopic => {
-            "raise the replication factor"
+        FindingCode::ReassignmentStuck => {
+            "cancel the reassignment with podstripe apply --cancel, or with the tool that started it"
         }
+        FindingCode::LogDirectoryFailed => "repair or replace the disk, and then restart the broker",
+        FindingCode::MinIsrNeedsAllReplicas => {
+            "lower min.insync.replicas if fewer copies of a write are enough, or raise the replication factor"
+        }
+        FindingCode::SingleReplica | FindingCode::UnreplicatedTopic => "raise the replication factor",
         FindingCode::ReplicationFactor => "use the same replication factor for all partitions",
         FindingCode::PodlessBroker => "set the pod of the broker",
         FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
@@ -132,7 +142,7 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         }
         FindingCode::MoveUnsafe => "keep more replicas",
         FindingCode::UnknownPartition | FindingCode::PlanStale => {
-            "regenerate the plan from the current assignment"
+            "make a new plan from the current assignment; to undo several plans, roll back the latest first"
         }
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",

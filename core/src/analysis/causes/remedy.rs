@@ -49,6 +49,11 @@ impl Remedy {
     pub(crate) fn even_bytes() -> Self {
         Self { call: "rebalance", bytes_only: Some(true), ..Self::default() }
     }
+
+    /// Returns the remedy for a broker that has too many preferred leaders.
+    pub(crate) fn even_leaders() -> Self {
+        Self { call: "balanceLeaders", internal_topics: Some(true), ..Self::default() }
+    }
 }
 
 crate::schema::named_schema!(struct RemedyCall, "RemedyCall", {
@@ -71,6 +76,10 @@ pub(crate) struct Aims {
     pub(crate) can_balance_leaders: bool,
     /// Whether electing the preferred leaders would overload a broker.
     pub(crate) is_election_harmful: bool,
+    /// The replication factor that most partitions have, for each topic in which they differ.
+    pub(crate) usual_factors: Vec<(String, u64)>,
+    /// The brokers that are listed as running, and look stopped.
+    pub(crate) stopped: Vec<BrokerId>,
     /// The number of registered brokers.
     pub(crate) brokers: u64,
 }
@@ -80,7 +89,7 @@ impl FindingCode {
     #[must_use]
     pub const fn remedy_call(self) -> Option<&'static str> {
         Some(match self {
-            Self::BrokerNotRegistered | Self::BrokerFenced => "drain",
+            Self::BrokerNotRegistered | Self::BrokerFenced | Self::DrainIncomplete => "drain",
             Self::DuplicateReplica | Self::RacksNarrow => "fix",
             Self::IsolationBroken => "isolate",
             Self::ReplicationFactor
@@ -113,18 +122,25 @@ pub(crate) fn remedy(
             let can_copy = !findings.contains_key(&FindingCode::OfflinePartition) && !topics.is_empty();
             can_copy.then(|| Remedy { broker_ids: sorted(brokers), internal_topics, ..call })
         }
+        FindingCode::ReplicationFactor if aims.replication_factor.is_some() => {
+            Some(Remedy { replication_factor: aims.replication_factor, internal_topics, ..call })
+        }
+        // A plan sets one factor, so topics with another one need a further plan.
         FindingCode::ReplicationFactor => {
-            Some(Remedy { replication_factor: Some(aims.replication_factor?), internal_topics, ..call })
+            let (_, factor) = aims.usual_factors.first()?;
+            let alike = aims.usual_factors.iter().filter(|(_, other)| other == factor);
+            let topics = alike.map(|(topic, _)| topic.clone()).take(MOST_TOPICS).collect();
+            Some(Remedy { replication_factor: Some(*factor), topics, ..call })
         }
         FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica | FindingCode::UnreplicatedTopic => {
             let factor = if cause == FindingCode::MinIsrNeedsAllReplicas {
                 aims.highest_min_isr + 1
             } else {
-                USUAL_FACTOR.min(aims.brokers)
+                USUAL_FACTOR.min(aims.brokers).max(2)
             };
-            (topics.len() <= MOST_TOPICS && factor <= aims.brokers).then(|| Remedy {
+            Some(Remedy {
                 replication_factor: Some(factor),
-                topics: topics.iter().copied().map(Into::into).collect(),
+                topics: topics.iter().copied().map(Into::into).take(MOST_TOPICS).collect(),
                 ..call
             })
         }
@@ -135,10 +151,10 @@ pub(crate) fn remedy(
         }),
         FindingCode::DiskSkew => Some(Remedy::even_bytes()),
         FindingCode::LeadersNotPreferred if aims.is_election_harmful => None,
-        FindingCode::UnderusedBroker => Some(Remedy { broker_ids: sorted(brokers), ..call }),
-        FindingCode::LeaderSkew => {
-            aims.can_balance_leaders.then_some(Remedy { internal_topics: Some(true), ..call })
+        FindingCode::UnderusedBroker | FindingCode::DrainIncomplete => {
+            Some(Remedy { broker_ids: sorted(brokers), ..call })
         }
+        FindingCode::LeaderSkew => aims.can_balance_leaders.then(Remedy::even_leaders),
         _ => Some(Remedy { internal_topics, ..call }),
     }
 }

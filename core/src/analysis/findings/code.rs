@@ -1,6 +1,7 @@
 //! What findings and their causes are about.
 
 use crate::{analysis::Severity, codes::codes};
+use Severity::{Error, Info, Warning};
 
 codes! {
     /// The code of a finding or cause. Codes sort by name.
@@ -51,7 +52,7 @@ codes! {
         DiskFull = "DISK_FULL",
         /// A recommended pod leaves the fullest broker with much more data than today.
         DiskGrowth = "DISK_GROWTH",
-        /// The plan takes a broker's disk over 90%, or creates partitions on such a disk, and no limit is given.
+        /// A broker that gets replicas ends with its disk over 90%, and no limit is given. `apply` rejects such moves by default.
         DiskNearlyFull = "DISK_NEARLY_FULL",
         /// The end state fits, but a disk could overflow if all moves run at once.
         DiskPeak = "DISK_PEAK",
@@ -59,6 +60,8 @@ codes! {
         DiskSkew = "DISK_SKEW",
         /// A disk is within 10 percentage points of the limit, so over 80% full by default.
         DiskUseHigh = "DISK_USE_HIGH",
+        /// A recommended pod has a doubtful broker, or `enforce` skips partitions that only such a broker could take.
+        DoubtfulBroker = "DOUBTFUL_BROKER",
         /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` and `generate` warn if the plan was not made to use it.
         DrainedBroker = "DRAINED_BROKER",
         /// A broker that is being emptied keeps replicas. It is an info in an audit, and if a limit has cut the plan short.
@@ -111,7 +114,7 @@ codes! {
         LogDirectoryFailed = "LOG_DIRECTORY_FAILED",
         /// Partitions are skipped because their topic is being deleted.
         MarkedForDeletion = "MARKED_FOR_DELETION",
-        /// Writes with acks=all require every replica, so a single broker failure blocks them. In an audit, it is an error if they already fail.
+        /// Writes with acks=all require every replica, so a single broker failure blocks them. In an audit, it is an error if they already fail. In a plan, it is an info if the topic had no more replicas before.
         MinIsrNeedsAllReplicas = "MIN_ISR_NEEDS_ALL_REPLICAS",
         /// The input does not show min.insync.replicas, and the safety of the result depends on it.
         MinIsrUnknown = "MIN_ISR_UNKNOWN",
@@ -137,7 +140,7 @@ codes! {
         NoOp = "NO_OP",
         /// A demoted broker stays the preferred leader, because no other replica can lead or Kafka rejects a new order.
         NoOtherLeader = "NO_OTHER_LEADER",
-        /// A pod's size equals the replication factor, so no broker can take the replicas of one that fails.
+        /// A pod's size equals the replication factor, so no broker can take the replicas of one that fails. It is an info if only some racks lack a spare.
         NoSpareBroker = "NO_SPARE_BROKER",
         /// If the largest rack fails, too few brokers remain to take its replicas.
         NoSpareRack = "NO_SPARE_RACK",
@@ -203,6 +206,8 @@ codes! {
         RacksUnknown = "RACKS_UNKNOWN",
         /// The brokers are in too few racks for some partitions to take writes with acks=all while one rack is down.
         RackDependency = "RACK_DEPENDENCY",
+        /// Replicas share a rack, because all brokers of another rack are retiring.
+        RackRetiring = "RACK_RETIRING",
         /// A partition is being reassigned.
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
         /// Partitions are in a reassignment that cannot finish.
@@ -245,7 +250,7 @@ codes! {
         SingleReplica = "SINGLE_REPLICA",
         /// The input has replica sizes or disk capacities for only part of the cluster.
         SizesUnknown = "SIZES_UNKNOWN",
-        /// A held or failed deployment keeps a broker from leading. A plan or another deployment may let it lead again.
+        /// A held or failed deployment keeps a broker from leading. A plan may give it replicas or leaders, or another deployment may let it lead again.
         SuspectBroker = "SUSPECT_BROKER",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
@@ -259,7 +264,7 @@ codes! {
         TopicMarkedForDeletion = "TOPIC_MARKED_FOR_DELETION",
         /// The plan adds a replica to a fenced or stopping broker, or to a cordoned one. From Kafka 4.4, it may not keep one on a cordoned broker either.
         UnavailableBroker = "UNAVAILABLE_BROKER",
-        /// A fenced or stopping broker keeps the replica it has.
+        /// A fenced, stopping or cordoned broker keeps the replica it has. It is a warning if that leaves a planner no partition to change.
         UnavailableBrokerKept = "UNAVAILABLE_BROKER_KEPT",
         /// Brokers hold less than a quarter of their share of the replicas, as new ones do.
         UnderusedBroker = "UNDERUSED_BROKER",
@@ -292,7 +297,6 @@ impl FindingCode {
     /// Returns the possible severities of this code. Empty for codes used only by causes.
     #[must_use]
     pub const fn severities(self) -> &'static [Severity] {
-        use Severity::{Error, Info, Warning};
         match self {
             _ if self.is_only_a_cause() => &[],
             Self::CanaryOutsidePod
@@ -323,7 +327,6 @@ impl FindingCode {
             | Self::OfflinePartition
             | Self::PartialView
             | Self::ProtectedTopic
-            | Self::QuorumInPod
             | Self::ReplicationFactorChange
             | Self::RestartBlocked
             | Self::RestartNeedsDowntime
@@ -339,6 +342,7 @@ impl FindingCode {
             | Self::MinIsrNeedsAllReplicas
             | Self::NoIsolatedPartition
             | Self::QuorumAtRisk
+            | Self::QuorumInPod
             | Self::ReplicaLacksData => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::InternalTopics
@@ -350,6 +354,7 @@ impl FindingCode {
             | Self::LeaderSkew
             | Self::LimitTooLow
             | Self::LittleBenefit
+            | Self::NoSpareBroker
             | Self::PodDependency
             | Self::PodRacksNarrow
             | Self::IsrUnknown
@@ -361,6 +366,7 @@ impl FindingCode {
             | Self::RequestTooLarge
             | Self::RacksUnknown
             | Self::ReassignmentInFlight
+            | Self::UnavailableBrokerKept
             | Self::ThrottleLeftBehind => &[Warning, Info],
             Self::DirectoryMove | Self::PlanStale => &[Error, Info],
             Self::AlreadyUnderMinIsr
@@ -371,6 +377,7 @@ impl FindingCode {
             | Self::DiskUseHigh
             | Self::HotLeader
             | Self::RackDependency
+            | Self::RackRetiring
             | Self::UnreplicatedTopic
             | Self::EmptyBrokerFilled
             | Self::GoalNotRecorded
@@ -388,8 +395,7 @@ impl FindingCode {
             | Self::ShorterPlan
             | Self::TieredFollowers
             | Self::UnderusedBroker
-            | Self::WriteRateUnknown
-            | Self::UnavailableBrokerKept => &[Info],
+            | Self::WriteRateUnknown => &[Info],
             _ => &[Warning],
         }
     }

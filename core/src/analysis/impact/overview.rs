@@ -22,7 +22,11 @@ impl Impact {
             self.time(throttle),
             throttle.and(rates).filter(|_| copied > 0).map(OverviewLine::measured_writes),
             self.leader_changes(),
-            self.coordinators(),
+            OverviewLine::coordinators(
+                self.leaders.group_coordinators,
+                self.leaders.transaction_coordinators,
+                self.leaders.share_coordinators,
+            ),
             self.groups(),
             self.exposure(),
             self.isolation(),
@@ -102,22 +106,6 @@ impl Impact {
         let partitions = count_of("partition", forced);
         let text = format!("{partitions} {get} another leader, because the current one loses its replica");
         Some(OverviewLine::new("leaders", text))
-    }
-
-    /// The leaders of internal topics coordinate groups and transactions.
-    fn coordinators(&self) -> Option<OverviewLine> {
-        let counts = [
-            ("group coordinator", self.leaders.group_coordinators),
-            ("transaction coordinator", self.leaders.transaction_coordinators),
-            ("share coordinator", self.leaders.share_coordinators),
-        ];
-        let moved: Vec<String> = counts
-            .into_iter()
-            .filter(|(_, count)| *count > 0)
-            .map(|(kind, count)| count_of(kind, count))
-            .collect();
-        let text = format!("{} will move, so their clients pause briefly", joined(&moved));
-        (!moved.is_empty()).then(|| OverviewLine::new("coordinators", text))
     }
 
     fn groups(&self) -> Option<OverviewLine> {

@@ -1,6 +1,6 @@
 //! The lines about costs and load that several results have.
 
-use alloc::format;
+use alloc::{format, vec::Vec};
 
 use super::{
     summary::OverviewLine,
@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     analysis::Severity,
-    error::{count_of, named},
+    error::{count_of, joined, named},
     state::WriteRates,
     value::Decimal,
 };
@@ -57,6 +57,22 @@ impl OverviewLine {
     /// Returns the line for removed replicas. One that moves is removed too, so only a surplus counts.
     pub(crate) fn removals(removed: u64, added: u64) -> Option<Self> {
         (removed > added).then(|| Self::new("removes", count_of("replica", removed - added)))
+    }
+
+    /// Returns the line for the coordinators of each kind that move, if any do.
+    pub(crate) fn coordinators(groups: u64, transactions: u64, shares: u64) -> Option<Self> {
+        let counts = [
+            ("group coordinator", groups),
+            ("transaction coordinator", transactions),
+            ("share coordinator", shares),
+        ];
+        let moved: Vec<_> = counts
+            .into_iter()
+            .filter(|(_, count)| *count > 0)
+            .map(|(kind, count)| count_of(kind, count))
+            .collect();
+        let text = format!("{} will move, so their clients pause briefly", joined(&moved));
+        (!moved.is_empty()).then(|| Self::new("coordinators", text))
     }
 
     /// Returns the line for the partitions whose preferred leader changes, if there are any.

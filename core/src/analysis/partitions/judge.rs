@@ -4,6 +4,8 @@
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
     vec,
     vec::Vec,
 };
@@ -14,6 +16,7 @@ use crate::{
     error::Error,
     placement::{Eligibility, EligibleSet},
     state::{ClusterState, Marks, PlanGoal, Quorum, is_stopped_in_unknown_rack, takes_replicas},
+    value::brief,
 };
 
 /// Checks assignments against a cluster and its rules.
@@ -58,15 +61,16 @@ impl<'a> Judge<'a> {
     /// Creates a judge and indexes the sets of eligible brokers.
     #[must_use]
     pub fn new(cluster: &'a Cluster, eligibility: &'a Eligibility<'a>, rack_aware: bool) -> Self {
-        Self::with_marks(cluster, eligibility, rack_aware, Marks::default())
+        Self::with_marks(cluster, eligibility, rack_aware, Marks::default(), KafkaVersion::NEWEST)
     }
 
-    /// Creates a judge that knows the retiring and demoted brokers.
+    /// Creates a judge that knows the retiring and demoted brokers, and the controller's release.
     pub(crate) fn with_marks(
         cluster: &'a Cluster,
         eligibility: &'a Eligibility<'a>,
         rack_aware: bool,
         marks: Marks,
+        version: KafkaVersion,
     ) -> Self {
         let brokers = cluster.brokers();
         let index = BrokerIndex::of_brokers(brokers);
@@ -90,7 +94,7 @@ impl<'a> Judge<'a> {
             members,
             sets: Vec::new(),
             marks,
-            version: KafkaVersion::NEWEST,
+            version,
         };
         judge.racks = judge.racks_of(&judge.lasting(judge.index.ids()));
         for set in eligibility.sets() {
@@ -101,11 +105,6 @@ impl<'a> Judge<'a> {
         judge
     }
 
-    /// Sets the controller's release.
-    pub(crate) fn on_release(self, version: KafkaVersion) -> Self {
-        Self { version, ..self }
-    }
-
     /// Like `pursuing`, but the racks of the brokers that the goal empties still count, so that their loss is reported.
     pub(crate) fn reviewing(&self, goal: &PlanGoal) -> Self {
         let restored = self.pursuing(&PlanGoal { restores: goal.restores.clone(), ..PlanGoal::NONE });
@@ -114,8 +113,13 @@ impl<'a> Judge<'a> {
 
     /// Returns the judge under which a plan with this goal is made.
     pub(crate) fn pursuing(&self, goal: &PlanGoal) -> Self {
-        Self::with_marks(self.cluster, self.eligibility, self.rack_aware, self.marks.during(goal))
-            .on_release(self.version)
+        Self::with_marks(
+            self.cluster,
+            self.eligibility,
+            self.rack_aware,
+            self.marks.during(goal),
+            self.version,
+        )
     }
 
     pub(crate) const fn marks(&self) -> &Marks {
@@ -196,6 +200,18 @@ impl<'a> Judge<'a> {
         let rules = self.eligibility.active_rules();
         let is_isolated = |broker: &Broker| rules.iter().any(|rule| broker.pod.as_ref() == Some(&rule.pod));
         crate::state::ids_where(self.cluster.brokers(), is_isolated)
+    }
+
+    /// Names the brokers among which a broker's replicas usually move, such as `rack a of pod stable`.
+    pub(crate) fn place_of(&self, id: BrokerId) -> String {
+        let broker = self.broker(id);
+        let rack = broker.and_then(|it| it.rack.name()).filter(|_| self.racks_known);
+        match (rack.map(brief), broker.and_then(|it| it.pod.as_deref()).map(brief)) {
+            (Some(rack), Some(pod)) => format!("rack {rack} of pod {pod}"),
+            (Some(rack), None) => format!("rack {rack}"),
+            (None, Some(pod)) => format!("pod {pod}"),
+            (None, None) => "the cluster".into(),
+        }
     }
 
     /// Returns the status of a broker.

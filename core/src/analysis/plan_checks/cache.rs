@@ -22,6 +22,13 @@ pub(crate) struct Cache {
     pub(super) unlisted_hosts: OnceBox<BTreeSet<BrokerId>>,
 }
 
+impl Cache {
+    /// Returns the cache for a sample of a cluster's partitions, which cannot show the brokers that are never in sync.
+    pub(crate) fn of_sample(never_in_sync: BTreeSet<BrokerId>) -> Self {
+        Self { never_in_sync: OnceBox::with_value(never_in_sync.into()), ..Self::default() }
+    }
+}
+
 impl From<Totals> for Cache {
     fn from(totals: Totals) -> Self {
         Self { totals: OnceBox::with_value(totals.into()), ..Self::default() }

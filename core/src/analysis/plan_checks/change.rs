@@ -1,11 +1,13 @@
 //! A change to a cluster, and what is known about that cluster.
 
-use alloc::borrow::Cow;
+use alloc::{borrow::Cow, collections::BTreeSet};
 use once_cell::race::OnceBox;
 
 use super::cache::Cache;
 use crate::{
-    analysis::{DiskLimits, Judge, KafkaVersion, Ledger, Sizes, Totals, default_min_isr},
+    analysis::{
+        DiskLimits, Doubts, Judge, KafkaVersion, Ledger, Sizes, Totals, default_min_isr, never_in_sync,
+    },
     cluster::BrokerId,
     state::{ClusterState, Coverage, Fact, NO_SIZES, PlacementDetails, Row, SizesBuilder, Snapshot},
 };
@@ -114,8 +116,19 @@ impl<'a> Known<'a> {
         self.cached(|cache| &cache.ledger, compute).with_max_percent(limits.max_percent)
     }
 
+    /// Returns the doubts about the judge's brokers. The ledger has the disk use and its limit.
+    pub(crate) fn doubts(&self, judge: &Judge<'_>, ledger: &Ledger) -> Doubts {
+        Doubts::new(judge, &self.out_of_sync(), self.sizes.unwrap_or(&NO_SIZES), ledger)
+    }
+
+    /// Returns the brokers that have replicas, none of which is in sync.
+    pub(crate) fn out_of_sync(&self) -> BTreeSet<BrokerId> {
+        let compute = || self.lagging_topics().map(never_in_sync).unwrap_or_default();
+        self.cached(|cache| &cache.never_in_sync, compute)
+    }
+
     /// Returns the topics if a walk over them could find a replica that lags.
-    pub(super) fn lagging_topics(&self) -> Option<&'a ClusterState> {
+    fn lagging_topics(&self) -> Option<&'a ClusterState> {
         self.current.filter(|_| !self.totals.is_some_and(Totals::is_in_sync))
     }
 

@@ -115,9 +115,8 @@ pub(super) fn intended_name(name: &str) -> Option<&'static str> {
         return None;
     }
     let name = name.strip_prefix("log.").unwrap_or(name);
-    let is_similar = |known: &&str| {
-        known.len().abs_diff(name.len()) <= MAX_TYPOS
-            && distance(known.as_bytes(), name.as_bytes()) <= MAX_TYPOS
-    };
-    KINDS.iter().map(|(known, _)| *known).find(is_similar)
+    let candidates = KINDS.iter().filter(|(known, _)| known.len().abs_diff(name.len()) <= MAX_TYPOS);
+    let (typos, nearest) =
+        candidates.map(|(known, _)| (distance(known.as_bytes(), name.as_bytes()), *known)).min()?;
+    (typos <= MAX_TYPOS).then_some(nearest)
 }

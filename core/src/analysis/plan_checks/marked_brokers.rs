@@ -1,23 +1,17 @@
 //! Checks what a change does to brokers that are retiring or demoted.
 
-use alloc::{
-    collections::BTreeSet,
-    format,
-    string::{String, ToString},
-    vec,
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, format, string::String, vec, vec::Vec};
 
-use super::{change::Known, receivers::receiving};
+use super::{
+    change::Known,
+    receivers::{END_DEPLOYMENT, receiving},
+};
 use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, Topics, located, topics_of},
     cluster::BrokerId,
     error::{Error, are, count_of, named},
-    state::{ClusterState, Coverage, Leader, Marks, PlanGoal, Row, is_internal, missing},
+    state::{ClusterState, Coverage, Leader, Marks, PlanGoal, Row, broker_list_text, is_internal, missing},
 };
-
-const END_DEPLOYMENT: &str =
-    "resume, undo or cancel the deployment with its journal, or deploy another build";
 
 /// Reports the brokers that a plan returns to service, and the moves to those that stay retiring.
 pub(super) fn refilled(
@@ -27,7 +21,7 @@ pub(super) fn refilled(
     goal: &PlanGoal,
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let ids = receiving(&known.retiring().iter().copied().collect(), moves, topics, known);
+    let ids = receiving(known.retiring(), moves, topics, known);
     if !ids.is_empty() {
         let outcome = if implied_goal(moves, topics, known.retiring(), goal).is_some() {
             "no other broker gets any, so the plan ends the retirement"
@@ -39,7 +33,10 @@ pub(super) fn refilled(
         findings.push(Finding::new(FindingCode::DrainedBroker, Severity::Info, message).with_brokers(ids));
     }
     if !goal.restores.is_empty() {
-        let message = format!("the plan returns {} to service", named(&goal.restores));
+        let demoted = missing(&goal.restores, &missing(&goal.restores, &goal.demotes));
+        let but =
+            if demoted.is_empty() { String::new() } else { format!(", with {} demoted", named(&demoted)) };
+        let message = format!("the plan returns {} to service{but}", named(&goal.restores));
         findings.push(
             Finding::new(FindingCode::DrainedBroker, Severity::Info, message)
                 .with_brokers(goal.restores.clone()),
@@ -110,20 +107,15 @@ pub(super) fn emptied_in_service(
         "the plan moves your topics off {}, but does not record a drain, so later plans may put replicas there again; to \
          prevent that, run podstripe publish --retiring {}, or use the setting retiring",
         named(&ids),
-        comma_separated(&ids)
+        broker_list_text(&ids)
     );
     Ok((!ids.is_empty())
         .then(|| Finding::new(FindingCode::GoalNotRecorded, Severity::Info, message).with_brokers(ids)))
 }
 
-fn comma_separated(ids: &[BrokerId]) -> String {
-    ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
-}
-
-/// Reports the emptied brokers that are also controllers, because the next step is usually to shut them down.
-pub(super) fn retired_voters(known: &Known<'_>, goal: &PlanGoal) -> Option<Finding> {
-    let voters = &known.details?.quorum.as_ref()?.voters;
-    let ids: Vec<BrokerId> = goal.retires().iter().copied().filter(|id| voters.contains(id)).collect();
+/// Reports the retiring brokers that are also controllers, because the next step is usually to shut them down.
+pub(crate) fn retired_voters(voters: &[BrokerId], retiring: &[BrokerId]) -> Option<Finding> {
+    let ids: Vec<BrokerId> = retiring.iter().copied().filter(|id| voters.contains(id)).collect();
     let message = format!(
         "{} {} also in the controller quorum, which a drain does not change; keep each voter running until another \
          node has replaced it",
@@ -214,7 +206,7 @@ pub(crate) fn incomplete_drain(
     let left: Vec<BrokerId> =
         ids.iter().zip(&counts).filter(|(_, count)| **count > 0).map(|it| *it.0).collect();
     let message = format!(
-        "the drain of {} is incomplete, with {} left; drain again before you remove a broker",
+        "the drain of {} is incomplete, with {} left",
         named(&left),
         count_of("replica", counts.iter().map(|count| count.unsigned_abs()).sum::<u64>())
     );
@@ -242,7 +234,7 @@ pub(crate) fn incomplete_demotion(marks: &Marks, current: &ClusterState) -> Opti
         named(&ids),
         are(ids.len()),
         count_of("partition", count),
-        comma_separated(&ids)
+        broker_list_text(&ids)
     );
     (count > 0).then(|| Finding::new(FindingCode::DemotedBroker, Severity::Info, message).with_brokers(ids))
 }

@@ -5,9 +5,10 @@ use alloc::{format, string::String, vec::Vec};
 use super::diff::{BrokerChange, DiffSummary};
 use crate::{
     analysis::{
-        BrokerDisk, BusiestLeader, Judge, Leadership, OverviewLine, Severity, Sizes, Topics,
+        BrokerDisk, BusiestLeader, Coordinates, Judge, Leadership, OverviewLine, Severity, Sizes, Topics,
+        audit::leaders::TOO_BUSY,
         fair_share::tolerance::{FAIR, FAR_ABOVE, tiny_bytes},
-        located, percent_tenths,
+        leader_of, located, percent_tenths,
         redundancy::added_rack_outage,
         storage::current_use::HIGH_PERCENT,
     },
@@ -52,6 +53,7 @@ impl PlanEffect<'_> {
             self.copies(&topics),
             OverviewLine::removals(self.summary.replicas_removed, self.summary.replicas_added),
             self.leaders(&topics),
+            self.coordinators(&topics),
             self.busiest_leader(&topics),
             self.fullest_disk(),
             self.side_effect(),
@@ -80,6 +82,23 @@ impl PlanEffect<'_> {
         })
     }
 
+    /// Counts the coordinators that move with their partition's preferred leader, which `apply` elects.
+    fn coordinators(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
+        let moved = |kind: Coordinates| {
+            let rows = self.rows.iter().filter(|row| Coordinates::of(row.topic) == Some(kind));
+            let changes_leader = |row: &&Row<'_>| {
+                located(topics, row)
+                    .is_some_and(|(_, now)| leader_of(now, &now.replicas) != row.replicas.first().copied())
+            };
+            rows.filter(changes_leader).count() as u64
+        };
+        OverviewLine::coordinators(
+            moved(Coordinates::Groups),
+            moved(Coordinates::Transactions),
+            moved(Coordinates::Shares),
+        )
+    }
+
     fn copies(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
         let added = self.summary.replicas_added;
         if added == 0 {
@@ -106,11 +125,11 @@ impl PlanEffect<'_> {
         Some(OverviewLine::copies(&count_of("replica", added), bytes.map(Into::into), unknown > 0))
     }
 
-    /// Returns the effect of a plan that only changes leaders, or with write rates of any plan. The table of brokers has
-    /// their counts, but not their load.
+    /// Returns the effect of a plan that only changes leaders, or with write rates of any plan. A drain gets the line
+    /// if it overloads a broker. The table of brokers has their counts, but not their load.
     fn busiest_leader(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
         let is_about_leaders = self.summary.partitions_with_data_move == 0 || self.sizes.traffic().is_some();
-        if !is_about_leaders || self.summary.preferred_leader_changes == 0 {
+        if (!is_about_leaders && self.goal.empties.is_empty()) || self.summary.preferred_leader_changes == 0 {
             return None;
         }
         let with_goal = self.judge.pursuing(self.goal);
@@ -124,7 +143,7 @@ impl PlanEffect<'_> {
         }
         for row in self.rows {
             if let Some((topic, now)) = located(topics, row) {
-                leadership.reorder(now, row.replicas, self.sizes.of(topic));
+                leadership.reorder(topic, now, row.replicas, self.sizes.of(topic));
             }
         }
         // A drained or demoted broker no longer counts in the mean.
@@ -142,12 +161,14 @@ impl PlanEffect<'_> {
             > percent_tenths(&before.percent_of_mean) * FAR_ABOVE;
         // A broker of a small pod may be far above its pod's mean, and still have little to do.
         let rate = |leader: &BusiestLeader| leader.write_rate.map(Decimal::get);
-        if is_far_worse && rate(&after) > rate(&before) {
+        let is_hot = !is_about_leaders && percent_tenths(&after.percent_of_mean) * FAIR >= TOO_BUSY * 1000;
+        if is_far_worse && (is_hot || rate(&after) > rate(&before)) {
             let moves_data = self.summary.partitions_with_data_move > 0;
             let text = if moves_data { format!("{text}; balance the leaders after this plan") } else { text };
             return Some(OverviewLine::new("busiest leader", text).marked(Some(Severity::Info)));
         }
-        (before.times_mean() != after.times_mean()).then(|| OverviewLine::new("busiest leader", text))
+        (is_about_leaders && before.times_mean() != after.times_mean())
+            .then(|| OverviewLine::new("busiest leader", text))
     }
 
     fn fullest_disk(&self) -> Option<OverviewLine> {

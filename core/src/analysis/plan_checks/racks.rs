@@ -13,22 +13,31 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, count_of, named},
-    state::{Coverage, Fact, Row, ids_where, is_stopped_in_unknown_rack, missing},
+    state::{Coverage, Fact, PlanGoal, Row, ids_where, is_stopped_in_unknown_rack, missing},
 };
 
 pub(super) fn check_racks(
     rows: &[Row<'_>],
     topics: &Topics<'_>,
     known: &Known<'_>,
+    goal: &PlanGoal,
     review: &mut Review,
 ) -> Result<(), Error> {
-    let Some(judge) = known.judge.filter(|judge| judge.knows_racks()) else { return Ok(()) };
+    let Some(judge) = known.judge else { return Ok(()) };
+    if !judge.knows_racks() {
+        let warning = unknowns::all_racks(judge);
+        review.findings.extend(warning.filter(|_| rows.iter().any(|row| depends_on_racks(row, topics))));
+        return Ok(());
+    }
     let brokers = judge.cluster().brokers();
     let rackless = ids_where(brokers, |broker| broker.rack.name().is_none());
     let stopped = ids_where(brokers, is_stopped_in_unknown_rack);
     let is_rackless = |id: &&BrokerId| rackless.binary_search(id).is_ok();
     let (mut used, mut unused) = (BTreeSet::<BrokerId>::new(), BTreeSet::new());
     let (mut doubled, mut has_new) = (0_u64, false);
+    // The plan that empties a rack has its own warning.
+    let retiring = missing(known.retiring(), &goal.empties);
+    let (mut passed_over, mut narrowed) = (BTreeSet::new(), 0_u64);
     for row in rows.iter().filter(|row| row.replicas.len() > 1) {
         let has_rackless = row.replicas.iter().any(|id| is_rackless(&id));
         if !has_rackless && judge.racks_of(row.replicas) == row.replicas.len() {
@@ -42,13 +51,32 @@ pub(super) fn check_racks(
         if has_rackless {
             used.extend(row.replicas.iter().filter(is_rackless));
         } else {
-            let ineligible = judge.misplaced(judge.set_for(row.topic, row.partition)?, &stopped);
-            unused.extend(missing(&stopped, &ineligible));
+            let set = judge.set_for(row.topic, row.partition)?;
+            unused.extend(missing(&stopped, &judge.misplaced(set, &stopped)));
+            let mut elsewhere = missing(&retiring, &judge.misplaced(set, &retiring));
+            elsewhere
+                .retain(|id| judge.racks_of(&[row.replicas, &[*id]].concat()) > judge.racks_of(row.replicas));
+            if !elsewhere.is_empty() && judge.narrow(set, row.replicas).is_none() {
+                passed_over.extend(elsewhere);
+                narrowed += 1;
+            }
             doubled += 1;
             has_new |= before.is_empty();
         }
     }
     review.findings.extend(unknowns::racks(brokers, |broker| used.contains(&broker.id)));
+    if narrowed > 0 {
+        let ids = Vec::from_iter(passed_over);
+        let message = format!(
+            "replicas of {} share a rack, because another rack has only retiring {}; add a broker there, or return \
+             one to service with fill",
+            count_of("partition", narrowed),
+            named(&ids)
+        );
+        review
+            .findings
+            .push(Finding::new(FindingCode::RackRetiring, Severity::Info, message).with_brokers(ids));
+    }
     if has_new {
         unused.extend(known.cached(|cache| &cache.unlisted_hosts, || unlisted_hosts(judge, known)));
     }
@@ -66,6 +94,14 @@ pub(super) fn check_racks(
         review.skip(NotChecked::STOPPED_BROKERS);
     }
     Ok(())
+}
+
+/// Returns whether a partition is new, or has several replicas and changes its brokers.
+fn depends_on_racks(row: &Row<'_>, topics: &Topics<'_>) -> bool {
+    let Some((_, now)) = located(topics, row) else { return true };
+    let before = now.target();
+    row.replicas.len() > 1
+        && (row.replicas.len() != before.len() || !missing(row.replicas, &before).is_empty())
 }
 
 /// Returns the brokers that hold replicas and are not listed, as without `--include-fenced-brokers`.

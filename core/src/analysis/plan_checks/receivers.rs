@@ -4,27 +4,43 @@ use alloc::{collections::BTreeSet, format, vec::Vec};
 
 use super::change::Known;
 use crate::{
-    analysis::{Finding, FindingCode, Severity, Sizes, Topics, located},
+    analysis::{Doubt, Doubts, Finding, FindingCode, Severity, Topics, located},
     cluster::BrokerId,
     error::named,
-    state::{ClusterState, Leader, Row, missing},
+    state::{Row, missing},
 };
 
+/// The way to clear a suspect.
+pub(crate) const END_DEPLOYMENT: &str =
+    "resume, undo or cancel the deployment with its journal, or deploy another build";
+
 /// Warns about those of them that get a replica.
-pub(super) fn unfit_receivers(rows: &[Row<'_>], topics: &Topics<'_>, known: &Known<'_>) -> Vec<Finding> {
-    let failed = known.sizes.map(without_directory).unwrap_or_default();
-    let behind = known.cached(
-        |cache| &cache.never_in_sync,
-        || known.lagging_topics().map(never_in_sync).unwrap_or_default(),
-    );
+pub(super) fn unfit_receivers(
+    rows: &[Row<'_>],
+    topics: &Topics<'_>,
+    known: &Known<'_>,
+    doubts: &Doubts,
+) -> Vec<Finding> {
+    const OTHERS: &str = "repair it, or add another broker to its rack and pod";
     let mut findings = Vec::new();
-    for (code, unfit, what) in [
-        (FindingCode::LogDirectoryFailed, failed, "all log directories have failed"),
-        (FindingCode::UnavailableBroker, behind, "no replica is in sync, as on a stopped broker"),
+    for (doubt, code, what, advice) in [
+        (Doubt::NoDirectory, FindingCode::LogDirectoryFailed, "all log directories have failed", OTHERS),
+        (
+            Doubt::LooksStopped,
+            FindingCode::UnavailableBroker,
+            "no replica is in sync, as on a stopped broker",
+            OTHERS,
+        ),
+        (
+            Doubt::Suspect,
+            FindingCode::SuspectBroker,
+            "a held or failed deployment has found a risk",
+            END_DEPLOYMENT,
+        ),
     ] {
-        let ids = receiving(&unfit, rows, topics, known);
+        let ids = receiving(&doubts.brokers_with(doubt), rows, topics, known);
         if !ids.is_empty() {
-            let message = format!("new replicas go to {}, where {what}; use other brokers", named(&ids));
+            let message = format!("new replicas go to {}, where {what}; {advice}", named(&ids));
             findings.push(Finding::new(code, Severity::Warning, message).with_brokers(ids));
         }
     }
@@ -33,7 +49,7 @@ pub(super) fn unfit_receivers(rows: &[Row<'_>], topics: &Topics<'_>, known: &Kno
 
 /// Returns the running brokers among these that get a replica.
 pub(super) fn receiving(
-    among: &BTreeSet<BrokerId>,
+    among: &[BrokerId],
     rows: &[Row<'_>],
     topics: &Topics<'_>,
     known: &Known<'_>,
@@ -46,38 +62,4 @@ pub(super) fn receiving(
         );
     }
     Vec::from_iter(ids)
-}
-
-/// Returns the brokers whose log directories have all failed.
-pub(crate) fn without_directory(sizes: &Sizes) -> BTreeSet<BrokerId> {
-    let mut ids: BTreeSet<BrokerId> = sizes.failed.iter().map(|dir| dir.broker).collect();
-    for dir in &sizes.dirs {
-        if ids.contains(&dir.broker)
-            && !sizes.failed.iter().any(|it| it.broker == dir.broker && it.log_dir == dir.log_dir)
-        {
-            ids.remove(&dir.broker);
-        }
-    }
-    ids
-}
-
-/// Returns the brokers that should be in the ISR of some partition, and are in none.
-fn never_in_sync(current: &ClusterState) -> BTreeSet<BrokerId> {
-    let partitions = current.topics.iter().flat_map(|topic| &topic.partitions);
-    let online = partitions.clone().filter(|now| now.leader != Leader::None);
-    let mut ids = BTreeSet::new();
-    for now in partitions {
-        // The last replica of an offline partition stays in its ISR.
-        if now.leader == Leader::None {
-            ids.extend(&now.replicas);
-        } else {
-            ids.extend(now.lagging());
-        }
-    }
-    if !ids.is_empty() {
-        for id in online.flat_map(|now| now.isr.iter().flatten()) {
-            ids.remove(id);
-        }
-    }
-    ids
 }

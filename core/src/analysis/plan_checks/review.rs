@@ -55,7 +55,7 @@ impl Review {
         review.findings.extend(ids.and_then(|(expected, actual)| other_cluster("plan", expected, actual)));
         review.findings.extend(stale_moves(&moves, &topics, details));
         review.check_inputs(known, creations.is_empty() || !moves.is_empty());
-        check_racks(rows, &topics, known, &mut review)?;
+        check_racks(rows, &topics, known, &details.goal, &mut review)?;
         review.check_moves(&moves, &topics, known)?;
         for creation in check_creations(&creations, details, known, &mut review) {
             check_new_replicas(creation, &topics, known, &mut review.findings)?;
@@ -65,12 +65,19 @@ impl Review {
         }
         let ledger = review.check_disks(&creations, &moves, &topics, known, details, disks);
         excuse_skews(&moves, known, &ledger, &mut review.findings)?;
-        review.findings.extend(unfit_receivers(rows, &topics, known));
         review.findings.extend(refilled(&moves, &topics, known, &details.goal));
         review.findings.extend(emptied_in_service(&moves, &topics, known, &details.goal)?);
-        review.findings.extend(retired_voters(known, &details.goal));
+        let retires = details.goal.retires();
+        match known.details.and_then(|details| details.quorum.as_ref()) {
+            Some(quorum) => review.findings.extend(retired_voters(&quorum.voters, retires)),
+            None => review.not_checked.extend((!retires.is_empty()).then_some(NotChecked::QUORUM_HEALTH)),
+        }
         if let Some(judge) = known.judge {
-            review.findings.extend(promoted(rows, &topics, judge.marks()));
+            let mut unfit = unfit_receivers(rows, &topics, known, &known.doubts(judge, &ledger));
+            let leading = promoted(rows, &topics, judge.marks());
+            // One warning about suspects is enough, and their leadership is the greater risk.
+            unfit.retain(|finding| leading.iter().all(|other| other.code != finding.code));
+            review.findings.extend(unfit.into_iter().chain(leading));
         }
         if let Some(current) = known.current {
             review.findings.extend(incomplete_drain(

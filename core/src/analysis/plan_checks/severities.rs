@@ -65,6 +65,8 @@ impl Grader<'_> {
             (Code::PodRacksNarrow, _) => Severity::Info,
             // A plan is not expected to repair the racks of each partition that it touches. `audit` warns of them.
             (Code::RacksNarrow, _) if self.keeps_narrow_racks(row)? => Severity::Info,
+            // Nor is it expected to add replicas to a topic that needs all of them. `audit` warns of that too.
+            (Code::MinIsrNeedsAllReplicas, _) if self.keeps_replicas(finding) => Severity::Info,
             // A planner for another goal is not expected to repair isolation.
             (Code::IsolationBroken, Plan) if !self.adds_violation(row)? => Severity::Info,
             (Code::IsolationBroken, Validate | Estimate)
@@ -98,6 +100,14 @@ impl Grader<'_> {
             }
             _ => finding.severity,
         }))
+    }
+
+    /// Returns whether a finding's topic exists, and none of its partitions is created or loses a replica.
+    fn keeps_replicas(&self, finding: &Finding) -> bool {
+        let mut rows = self.rows.iter().filter(|row| Some(row.topic) == finding.topic.as_deref());
+        rows.all(|row| {
+            located(self.topics, row).is_some_and(|(_, now)| now.target_count() <= row.replicas.len())
+        })
     }
 
     /// Returns whether a partition is known to be in too few racks already, and to be spread no worse afterwards.

@@ -22,7 +22,7 @@ mod even;
 mod exposure;
 mod readiness;
 mod scenario;
-mod spare;
+pub(crate) mod spare;
 
 pub use capacity::FactorFit;
 pub use demand::{PodLoad, Range};

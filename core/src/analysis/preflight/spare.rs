@@ -6,10 +6,13 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    super::{Finding, FindingCode, Severity},
-    capacity::Capacity,
+    super::{Finding, FindingCode, Judge, Severity},
+    capacity::{Capacity, FactorFit},
 };
-use crate::error::count_of;
+use crate::{
+    error::{count_of, named},
+    value::brief,
+};
 
 /// What there is to say of one set of brokers, for the largest replication factor that it holds.
 pub(super) fn add_findings(findings: &mut Vec<Finding>, capacity: &Capacity<'_>, factor: u32) {
@@ -46,4 +49,47 @@ pub(super) fn add_findings(findings: &mut Vec<Finding>, capacity: &Capacity<'_>,
         );
         add(FindingCode::NoSpareRack, Severity::Info, message);
     }
+}
+
+/// Reports the sets whose spare brokers are retiring, or are missing from some racks. `fits` has the factors of each set.
+pub(crate) fn partial_spares(judge: &Judge<'_>, fits: &[FactorFit]) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for set in judge.eligibility().sets() {
+        let fitting = fits.iter().filter(|fit| fit.pod == set.pod && fit.fits);
+        let Some(fit) = fitting.max_by_key(|fit| fit.replication_factor).filter(|fit| fit.spare > Some(0))
+        else {
+            continue;
+        };
+        let (factor, mut lasting) = (fit.replication_factor, judge.lasting(&set.brokers));
+        lasting.sort_unstable();
+        let mut retiring = judge.marks().retiring.clone();
+        retiring.retain(|id| set.brokers.contains(id));
+        let mut alone = lasting.clone();
+        alone.retain(|id| {
+            lasting.iter().all(|other| other == id || judge.rack_number(*other) != judge.rack_number(*id))
+        });
+        let what = set.pod.as_ref().map_or_else(|| "the cluster".into(), |pod| format!("pod {}", brief(pod)));
+        let (severity, message) = if !retiring.is_empty() && lasting.len() <= factor as usize {
+            let has = count_of("broker", lasting.len());
+            (
+                Severity::Warning,
+                format!(
+                    "{what} has {has} besides retiring {}, RF {factor}: if one of them fails, no other broker can take its replicas",
+                    named(&retiring)
+                ),
+            )
+        } else if set.pod.is_some() && !alone.is_empty() && judge.racks_of(&lasting) <= factor as usize {
+            (
+                Severity::Info,
+                format!(
+                    "{what} has no spare in the rack of {}: after a failure there, two replicas would share another rack",
+                    named(&alone)
+                ),
+            )
+        } else {
+            continue;
+        };
+        findings.push(Finding::new(FindingCode::NoSpareBroker, severity, message).with_brokers(lasting));
+    }
+    findings
 }

@@ -210,7 +210,7 @@ impl Directories {
                 (2, FindingCode::DiskFull, Severity::Error, after, "")
             } else if !is_ordered && volume.exceeds(peak, allowed) {
                 (1, FindingCode::DiskPeak, Severity::Warning, peak, " if all moves run at once")
-            } else if volume.exceeds(after, preferred) && after - volume.used > volume.total / 1000 {
+            } else if volume.exceeds(after, preferred) {
                 (0, FindingCode::DiskNearlyFull, Severity::Warning, after, "")
             } else {
                 return None;

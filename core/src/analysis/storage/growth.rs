@@ -78,7 +78,7 @@ fn written_bytes(topic: &TopicState, readings: &[LogReading], whole: Sample) -> 
     let is_intact = intact.len() == intervals.len();
     let by_agreement = agreed_size(&intervals, whole.records);
     // Compaction and tiering remove data without moving the start offset, so only the sizes per record can reveal them.
-    if topic.configs.is_none() || topic.is_compacted() || topic.is_tiered() {
+    if topic.configs.is_none() || topic.is_compacted() || topic.drops_local_segments() {
         if !is_intact {
             return by_agreement;
         }

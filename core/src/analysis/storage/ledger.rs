@@ -16,8 +16,8 @@ use crate::{
     value::Decimal,
 };
 
-/// The disk use that plans stay below where they can, unless the caller sets a limit.
-pub(super) const COMFORTABLE_PERCENT: u32 = 90;
+/// The highest disk use that `apply` allows by default. Plans stay below it where they can.
+pub(crate) const COMFORTABLE_PERCENT: u32 = 90;
 
 /// The data and disk use of one broker, before and after a plan.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -117,16 +117,13 @@ impl Ledger {
         self.max_percent.unwrap_or(COMFORTABLE_PERCENT)
     }
 
-    /// Returns the disk use that optional moves stay below, in percent. By default it rises to that of the fullest disk,
-    /// so that a cluster whose disks are all nearly full can still be balanced.
-    pub(crate) fn optional_percent(&self) -> i128 {
-        let percents = self
-            .accounts
-            .keys()
-            .filter_map(|id| self.usage(*id))
-            .filter_map(|(used, total)| Some(used * 100 / total? + 1));
-        self.max_percent
-            .map_or_else(|| percents.max().unwrap_or(0).clamp(COMFORTABLE_PERCENT.into(), 100), i128::from)
+    /// Returns the use of the fullest disk in whole percent, rounded up, if that is over the default limit.
+    pub(crate) fn percent_over_default(&self) -> Option<u32> {
+        let usages = self.accounts.keys().filter_map(|id| self.usage(*id));
+        let fullest = usages.filter_map(|(used, total)| Some(used * 100 / total? + 1)).max()?.min(100);
+        u32::try_from(fullest)
+            .ok()
+            .filter(|percent| self.max_percent.is_none() && *percent > COMFORTABLE_PERCENT)
     }
 
     /// Returns the disk use above which a plan has an error, in percent.
@@ -270,19 +267,20 @@ impl Ledger {
                 }
             } else {
                 let highest = if is_ordered { peak } else { account.now };
-                // A disk that the plan hardly changes is not its problem.
-                over(highest, self.preferred_percent())
-                    .filter(|_| highest - account.before > volumes.total / 1000)?;
+                over(highest, self.preferred_percent())?;
                 let text = format!(
-                    "would reach {}% of its disk, which leaves little room for new records",
+                    "gets replicas and would reach {}% of its disk; by default, apply rejects anything over \
+                     {COMFORTABLE_PERCENT}%",
                     percent_of(highest, volumes)
                 );
                 (FindingCode::DiskNearlyFull, Severity::Warning, text)
             };
             let fix = if code == FindingCode::DiskPeak {
                 "Split the plan with batches"
+            } else if code == FindingCode::DiskNearlyFull {
+                "Raise that disk limit, delete data, or add disk space or a broker in its rack"
             } else {
-                "Add disk space or a broker in its rack, or delete data"
+                "Delete data, or add disk space or a broker in its rack"
             };
             Some(
                 Finding::new(code, severity, format!("broker {id} {text}. {fix}")).with_brokers([*id].into()),

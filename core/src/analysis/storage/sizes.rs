@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use crate::{
     analysis::leader_of,
     cluster::BrokerId,
-    state::{Log, PartitionState, Sizes, TopicRates, TopicState, WriteRates, current_logs},
+    state::{Log, PartitionState, Sizes, TopicRates, TopicState, WriteRates, current_logs, is_internal},
 };
 
 /// A write rate counts as the bytes of one day, so that the thresholds for sizes apply to it too.
@@ -71,8 +71,18 @@ impl<'s> TopicSizes<'s> {
     }
 
     /// Returns the bytes that are written to a partition in a day. Without rates, its size stands in for them.
-    pub(crate) fn leader_load(self, now: &PartitionState) -> Option<u64> {
-        self.traffic(now).map(|rate| rate * DAY_SECONDS).or_else(|| self.partition(now))
+    pub(crate) fn leader_load(self, topic: &TopicState, now: &PartitionState) -> Option<u64> {
+        let by_size = || self.partition(now).map(|size| self.size_as_load(topic, size));
+        self.traffic(now).map(|rate| rate * DAY_SECONDS).or_else(by_size)
+    }
+
+    /// Returns the part of a size that stands in for traffic. A compacted log grows with its keys, or because its cleaner
+    /// is stuck, so it counts as at most an average replica.
+    pub(crate) fn size_as_load(self, topic: &TopicState, size: u64) -> u64 {
+        match self.all.mean() {
+            Some(mean) if size > mean && (is_internal(&topic.name) || topic.is_compacted()) => mean,
+            _ => size,
+        }
     }
 
     /// Returns the size of the replica on a broker.

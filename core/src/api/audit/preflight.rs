@@ -80,7 +80,7 @@ impl ClusterModel<'_> {
 
     /// Returns the part of a preflight check that needs only the numbers of brokers and partitions.
     pub(in crate::api) fn preflight_of_counts(&self, options: &PreflightOptions) -> Result<Preflight, Error> {
-        let RuledCluster { cluster, rules, rack_aware, .. } = self.listed_brokers()?;
+        let ruled @ RuledCluster { cluster, rules, rack_aware, .. } = self.listed_brokers()?;
         let mut topics = options.topics.clone();
         if let Some(current) = self.representative_topics() {
             add_current(&mut topics, current);
@@ -91,7 +91,13 @@ impl ClusterModel<'_> {
             add_internal(&mut topics);
         }
         let what_if = options.what_if.as_ref();
-        Ok(analysis::preflight::preflight(cluster, rules, *rack_aware, &topics, &factors, required, what_if))
+        let mut found =
+            analysis::preflight::preflight(cluster, rules, *rack_aware, &topics, &factors, required, what_if);
+        let spares = ruled.judged(|judge| {
+            Ok(analysis::preflight::spare::partial_spares(judge, &found.replication_factors))
+        })?;
+        found.findings.extend(spares);
+        Ok(found)
     }
 
     fn representative_topics(&self) -> Option<&ClusterState> {

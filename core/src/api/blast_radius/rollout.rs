@@ -106,6 +106,7 @@ impl ClusterModel<'_> {
         let one_at_a_time = "each partition loses one replica at a time, which may still block its writes";
         (order.verdict, order.counts) = InputFindings::take(&mut notes, &cluster.cluster)
             .with(failed_directories(self.sizes()))
+            .with(cluster.judged(|judge| Ok(analysis::suspect_brokers(judge, current)))?)
             .with(
                 self.sizes()
                     .and_then(|sizes| analysis::hollow_replicas(current, sizes, analysis::Severity::Warning)),

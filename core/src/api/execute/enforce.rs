@@ -14,7 +14,7 @@ use crate::{
     },
     cluster::{BrokerId, Cluster},
     error::Error,
-    reassign::Reassigned,
+    reassign::{Goal, Reassigned},
     state::ids_where,
     value::Value,
 };
@@ -151,7 +151,8 @@ impl ClusterModel<'_> {
         Ok(Survey { compliance, obstacle, unhealthy, avoided: self.avoided_brokers() })
     }
 
-    /// Like `isolate` with this request, but plans only the moves that are safe to start unattended.
+    /// Like `isolate` with this request, but plans only the moves that are safe to start unattended. None goes to a doubtful
+    /// broker.
     #[doc(hidden)]
     pub fn enforcement_plan(&self, request: &Value) -> Result<Reassigned, Error> {
         let (mut model, mut options): (_, PlanOptions) = self.with_request(&ISOLATE, request)?;
@@ -163,7 +164,9 @@ impl ClusterModel<'_> {
             broker.cordoned |= avoided.contains(&broker.id);
         }
         model.cluster.cluster = Cluster::new(brokers)?;
-        model.isolate(&options.partial(true).require_racks(true))
+        let mut task = model.task(Goal::Isolate, &options.partial(true).require_racks(true))?;
+        task.is_unattended = true;
+        model.run(&task)
     }
 
     /// Reports a published rule that cannot be read, or that differs from the one in use.

@@ -138,8 +138,13 @@ impl ClusterModel<'_> {
             sizes: self.sizes().unwrap_or(&NO_SIZES),
             logs: &options.logs,
             groups: self.groups(),
-            judge: &Judge::with_marks(&ruled.cluster, &eligibility, ruled.rack_aware, ruled.marks.clone())
-                .on_release(ruled.version),
+            judge: &Judge::with_marks(
+                &ruled.cluster,
+                &eligibility,
+                ruled.rack_aware,
+                ruled.marks.clone(),
+                ruled.version,
+            ),
             exposed: options.exposed_brokers.as_deref(),
             usable: &options.usable_bytes,
             min_isr: self.min_isr,

@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, sync::Arc, vec::Vec};
 
 use crate::{
-    analysis::{Cache, DiskLimits, Judge, KafkaVersion, Known, Totals},
+    analysis::{Cache, DiskLimits, Doubts, Judge, KafkaVersion, Known, Totals},
     api::request::object::missing,
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode},
@@ -63,7 +63,7 @@ pub struct ClusterModel<'a> {
     /// The table that holds the write rates if no size is known.
     pub(super) rates_only: Option<Arc<Sizes>>,
     /// What calls have derived from the brokers, topics, sizes and capacities. Reset it when any of those changes.
-    pub(super) cache: Arc<Cache>,
+    pub(crate) cache: Arc<Cache>,
     pub(crate) listing: Option<Arc<Listing>>,
     /// The cluster id, groups, quorum, capacities, throttles and unknown facts.
     pub(crate) details: Arc<Snapshot>,
@@ -395,6 +395,13 @@ impl<'a> ClusterModel<'a> {
     /// Like [`known`](Self::known), for a caller that replaces none of the facts. `disks` has this cluster's capacities.
     pub(crate) fn known_with_cache<'k>(&'k self, judge: &'k Judge<'k>, disks: &'k DiskLimits) -> Known<'k> {
         Known { cache: Some(&self.cache), ..self.known(Some(judge), Some(disks)) }
+    }
+
+    /// Returns why brokers should get no replicas or no leadership, under a disk limit or the default one.
+    pub(crate) fn doubts(&self, judge: &Judge<'_>, max_disk_percent: Option<u32>) -> Doubts {
+        let limits = self.disk_limits(max_disk_percent);
+        let known = self.known_with_cache(judge, &limits);
+        known.doubts(judge, &known.ledger())
     }
 
     pub(crate) fn groups(&self) -> &[Group] {

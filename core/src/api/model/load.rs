@@ -8,7 +8,7 @@ use super::{
     read::{MAX_INPUTS, add_arguments, add_input, add_labels, check_rules, read_any, read_any_text},
 };
 use crate::{
-    analysis::similar_labels,
+    analysis::{DoubtfulBroker, similar_labels},
     api::request::{
         declared::{Declared, Signature, fields},
         object::text_or_json,
@@ -91,6 +91,9 @@ pub struct ClusterSummary {
     /// How the pods or rules in use differ from the published ones, or `None` if they agree or none are known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub conflict: Option<String>,
+    /// The brokers that get replicas or leadership only if no other will do, sorted by id.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub doubtful: Vec<DoubtfulBroker>,
 }
 
 impl ClusterModel<'static> {
@@ -248,6 +251,7 @@ impl ClusterModel<'_> {
             sizes: self.sizes().map_or(0, Sizes::count) as u64,
             capacities: self.details.disks.len() as u64,
             isolated_pods,
+            doubtful: self.cluster.judged(|judge| Ok(self.doubts(judge, None).labels())).unwrap_or_default(),
             settings: self.settings().if_any().cloned(),
             conflict: self
                 .published

@@ -127,13 +127,15 @@ impl ClusterModel<'_> {
         let known: Vec<_> = topics.iter().map(with_bytes).collect();
         self.cluster.judged(|judge| {
             let totals = self.totals();
-            let ledger = self.known_with_cache(judge, &limits).ledger();
+            let facts = self.known_with_cache(judge, &limits);
+            let ledger = facts.ledger();
+            let doubts = &facts.doubts(judge, &ledger);
             let rules = &self.cluster.rules;
             place_balanced(
                 request,
                 &known,
                 &options.selection(),
-                Loaded { judge, rules, current, sizes, totals, ledger },
+                Loaded { judge, rules, current, sizes, totals, ledger, doubts },
                 placers.balance,
             )
         })

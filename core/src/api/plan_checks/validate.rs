@@ -5,9 +5,9 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerChange, BrokerDisk, BrokerLoad, Cause, Consent, Counts, Diff, DiskLimits, DiskUse, Finding,
-        InputFindings, KafkaVersion, Known, NotChecked, Overview, PlanEffect, Problems, Proposal, Purpose,
-        Review, Topics, Verdict, located, other_rule, plan_totals,
+        BrokerChange, BrokerDisk, BrokerLoad, COMFORTABLE_PERCENT, Cause, Consent, Counts, Diff, DiskLimits,
+        DiskUse, Finding, InputFindings, KafkaVersion, Known, NotChecked, Overview, PlanEffect, Problems,
+        Proposal, Purpose, Review, Topics, Verdict, located, other_rule, plan_totals,
     },
     api::{
         model::{
@@ -17,7 +17,6 @@ use crate::{
         request::{adapter::adapter, declared::Signature, inputs::details_of_input, parts},
     },
     error::{Error, count_of, listed, plural},
-    execute::APPLY_DISK_PERCENT,
     formats::{Format, notes_of_result, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
@@ -113,7 +112,7 @@ impl ClusterModel<'_> {
             (Proposal { creates, ..Proposal::new(&rows, details) }, options.max_disk_percent);
         if options.for_apply {
             change.purpose = Purpose::Apply(Consent { is_forecast: true, ..Consent::default() });
-            limit = limit.or((!creates && !self.details.disks.is_empty()).then_some(APPLY_DISK_PERCENT));
+            limit = limit.or((!creates && !self.details.disks.is_empty()).then_some(COMFORTABLE_PERCENT));
         }
         let mut validation = self.showing_directories(plan).review(change, limit)?;
         if options.for_apply && self.details.lacks(Fact::Reassignments) {
@@ -176,6 +175,14 @@ impl ClusterModel<'_> {
         Ok(())
     }
 
+    /// Warns if the pods or rules in use differ from the published ones, because `apply` then rejects every plan.
+    pub(crate) fn rule_conflict(&self) -> Option<Finding> {
+        let published = self.published.as_ref().filter(|it| it.problem.is_none())?;
+        let mut finding = other_rule(published, self.brokers(), &self.cluster.rules, true)?;
+        finding.message.push_str("; publish the new pods and rules before you apply this");
+        Some(finding)
+    }
+
     /// Checks a change against everything that is known. The result has no `load`, `brokers` or `overview`.
     pub(crate) fn review(
         &self,
@@ -184,8 +191,13 @@ impl ClusterModel<'_> {
     ) -> Result<Validation, Error> {
         let mut notes = self.notes_on_change(change.rows, &PARTS);
         let limits = self.disk_limits(max_disk_percent);
-        let published = self.published.as_ref().filter(|_| matches!(change.purpose, Purpose::Apply(_)));
-        let overruled = published.and_then(|it| other_rule(it, self.brokers(), &self.cluster.rules, false));
+        let overruled = match (&self.published, change.purpose) {
+            (Some(published), Purpose::Apply(_)) => {
+                other_rule(published, self.brokers(), &self.cluster.rules, false)
+            }
+            (_, Purpose::Plan | Purpose::Validate) if !change.rows.is_empty() => self.rule_conflict(),
+            _ => None,
+        };
         notes.retain(|note| overruled.is_none() || note.code != NoteCode::RuleUnknown);
         // Batches need the topics, so their caller has asked for those checks.
         let has_implied_topics =

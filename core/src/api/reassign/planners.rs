@@ -5,7 +5,7 @@ use core::num::{NonZeroU16, NonZeroU64};
 
 use crate::{
     analysis::{
-        DiskLimits, FindingCode, InputFindings, Judge, NotChecked, Severity, check_throttle,
+        DiskLimits, FindingCode, InputFindings, Judge, Known, NotChecked, Severity, check_throttle,
         failed_directories,
     },
     api::{
@@ -161,7 +161,9 @@ pub(crate) struct Task {
     pub(in crate::api) limits: Limits,
     /// The brokers to put last in every replica list, sorted.
     pub(super) demote: Vec<BrokerId>,
-    pub(super) rebalances: bool,
+    pub(in crate::api) rebalances: bool,
+    /// Whether to skip the partitions that only a doubtful broker can take.
+    pub(in crate::api) is_unattended: bool,
     pub(super) max_disk_percent: Option<u32>,
     pub(super) throttle: Option<NonZeroU64>,
 }
@@ -298,19 +300,26 @@ impl ClusterModel<'_> {
             limits,
             demote: Vec::new(),
             rebalances: false,
+            is_unattended: false,
             max_disk_percent: options.max_disk_percent,
             throttle: options.throttle,
         })
     }
 
-    pub(super) fn run(&self, task: &Task) -> Result<Reassigned, Error> {
+    pub(in crate::api) fn run(&self, task: &Task) -> Result<Reassigned, Error> {
         let mut planned = self.run_without_overview(task)?;
+        if let Some(conflict) = self.rule_conflict().filter(|_| !planned.plan.entries.is_empty()) {
+            (planned.verdict, planned.counts) = InputFindings::default()
+                .with([conflict])
+                .explained_in(&mut planned.causes)
+                .add_to(&mut planned.findings);
+        }
         let disks = self.disk_limits(task.max_disk_percent);
         let input = self.plan_input(task, &disks)?;
         self.cluster.judged(|judge| {
             let is_isolating = task.goal == Goal::Isolate && !planned.plan.entries.is_empty();
             let risks = if is_isolating { self.pod_risks(judge)? } else { Vec::new() };
-            planned.summarize(judge, &input, risks);
+            planned.summarize(judge, &input, &self.doubts(judge, task.max_disk_percent), risks);
             Ok(planned)
         })
     }
@@ -322,7 +331,8 @@ impl ClusterModel<'_> {
             min_isr: self.min_isr,
             demote: &task.demote,
             rebalances: task.rebalances,
-            known: self.known(None, None),
+            is_unattended: task.is_unattended,
+            known: Known { cache: Some(&self.cache), ..self.known(None, None) },
             ..PlanInput::new(self.partitions()?, &task.goal, &task.limits, sizes, disks)
         })
     }

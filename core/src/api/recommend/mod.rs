@@ -6,7 +6,7 @@ mod trial;
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    analysis::{InputFindings, NotChecked, is_shared, unknowns},
+    analysis::{Counts, FindingCode, InputFindings, NotChecked, is_shared, unknowns},
     api::{
         model::{
             cluster::ClusterModel,
@@ -14,7 +14,7 @@ use crate::{
         },
         request::{declared::Signature, parts},
     },
-    cluster::BrokerId,
+    cluster::{Broker, BrokerId},
     error::{Error, ErrorCode, are, named},
     formats::exemptions_from,
     limits::MAX_NAME_BYTES,
@@ -30,6 +30,9 @@ use crate::{
 };
 
 const DEFAULT_EXPOSURE_PERCENT: u32 = 10;
+/// The findings of the first choice that the whole recommendation repeats.
+const NOT_FINE: [FindingCode; 3] =
+    [FindingCode::DiskNearlyFull, FindingCode::DoubtfulBroker, FindingCode::MoveBlocksWrites];
 
 options! {
     /// Options for [`ClusterModel::recommend`].
@@ -87,6 +90,11 @@ impl ClusterModel<'_> {
     pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
         let mut found = self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)?;
         found.summarize(self.write_rates());
+        // `fine` promises that `apply` accepts the plan, and that the pod has no doubtful broker.
+        let of_first = found.choices.iter().take(1).flat_map(|choice| &choice.findings);
+        found.findings.extend(of_first.filter(|it| NOT_FINE.contains(&it.code)).cloned());
+        found.counts = Counts::ordered(&mut found.findings);
+        found.verdict = found.counts.verdict();
         Ok(found)
     }
 
@@ -106,6 +114,11 @@ impl ClusterModel<'_> {
         let max_exposure_percent = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
         let setup = trial::Setup { pod, exemptions: &exemptions, max_disk_percent: options.max_disk_percent };
         let Outcome { mut found, additions } = ruled.judged(|judge| {
+            let doubts = self.doubts(judge, None);
+            let mut avoided = ids_where(self.brokers(), |it| {
+                judge.takes_replicas(it.id) && doubts.against_leading(it.id).is_some()
+            });
+            avoided.extend(&options.exclude);
             let problem = Problem {
                 judge,
                 current,
@@ -119,8 +132,12 @@ impl ClusterModel<'_> {
                 interval: options.interval,
                 pod_size: options.pod_size,
             };
-            let mut outcome =
-                recommend(&problem, &|members, interval| self.trial(&setup, members, interval))?;
+            let trial = |members: &[BrokerId], interval| self.trial(&setup, members, interval);
+            let mut outcome = recommend(&Problem { exclude: &avoided, ..problem }, &trial)?;
+            // The pod gets a doubtful broker only if no other pod works.
+            if outcome.found.choices.is_empty() && avoided.len() > options.exclude.len() {
+                outcome = recommend(&problem, &trial)?;
+            }
             rule.filter(|rule| rule.pod == pod).map_or(Ok(()), |rule| {
                 self.add_current(&mut outcome.found, rule, &problem, setup, options)
             })?;
@@ -135,6 +152,7 @@ impl ClusterModel<'_> {
         found.not_checked = lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect();
         found.notes = self.notes_needing(self.default_needs(), &[Part::Topics, Part::Brokers, Part::LogDirs]);
         (found.verdict, found.counts) = InputFindings::take(&mut found.notes, &ruled.cluster)
+            .with(ruled.judged(|judge| Ok(unknowns::all_racks(judge)))?)
             .with(self.unknown_racks(false))
             .with(self.unknown_storage())
             .with(
@@ -158,7 +176,10 @@ impl ClusterModel<'_> {
         setup: trial::Setup<'_>,
         options: &RecommendOptions,
     ) -> Result<(), Error> {
-        let members = ids_where(self.brokers(), |broker| broker.pod.as_ref() == Some(&rule.pod));
+        let is_member = |broker: &Broker| {
+            broker.pod.as_ref() == Some(&rule.pod) && !self.cluster.marks.is_retiring(broker.id)
+        };
+        let members = ids_where(self.brokers(), is_member);
         let Some(interval) = rule.matcher.every().filter(|interval| *interval > 0 && !members.is_empty())
         else {
             return Ok(());

@@ -10,7 +10,8 @@ use core::cmp::Reverse;
 
 use crate::{
     analysis::{
-        BrokerDisk, CurrentUse, Finding, FindingCode, Ledger, Overview, Severity, Share, hosted_writes,
+        BrokerDisk, CurrentUse, Doubts, Finding, FindingCode, Ledger, Overview, Severity, Share,
+        hosted_writes,
         impact::{BrokersReach, Impact},
         with_members,
     },
@@ -67,7 +68,9 @@ impl ClusterModel<'_> {
         let options = ImpactOptions::default().exposed_brokers(members.to_vec());
         let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;
         let exposure = exposure.unwrap_or_default();
-        let mut findings = summarized(planned.findings.drain(..).chain(preflight.findings));
+        let doubtful =
+            self.cluster.judged(|judge| Ok(doubtful_members(&self.doubts(judge, None), members)))?;
+        let mut findings = summarized(planned.findings.drain(..).chain(preflight.findings).chain(doubtful));
         let without =
             preflight.exposure.into_iter().filter(|topic| !topic.exempt && topic.isolated.part == 0);
         let current = self.current()?;
@@ -187,10 +190,24 @@ fn exposure_of(reach: BrokersReach, writes: Option<Share>) -> PodExposure {
     }
 }
 
-/// Returns the first error or warning of each code, errors first. Those about the input are reported once for all choices.
+/// Warns about the members of a pod that should not lead. The canary partitions need every one of them.
+fn doubtful_members(doubts: &Doubts, members: &[BrokerId]) -> Vec<Finding> {
+    let finding = |id: &BrokerId| {
+        let message = format!(
+            "the pod has broker {id} ({}), which should not lead",
+            doubts.against_leading(*id)?.label()
+        );
+        Some(Finding::new(FindingCode::DoubtfulBroker, Severity::Warning, message).with_brokers([*id].into()))
+    };
+    members.iter().filter_map(finding).collect()
+}
+
+/// Returns the first error or warning of each code, errors first, and the info about spares. Those about the input are reported once for all choices.
 fn summarized(findings: impl Iterator<Item = Finding>) -> Vec<Finding> {
     let mut firsts: BTreeMap<_, (Finding, u64)> = BTreeMap::new();
-    for finding in findings.filter(|finding| finding.severity != Severity::Info) {
+    for finding in findings
+        .filter(|finding| finding.severity != Severity::Info || finding.code == FindingCode::NoSpareBroker)
+    {
         if !matches!(
             finding.code,
             FindingCode::PartialView

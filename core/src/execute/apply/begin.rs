@@ -19,8 +19,8 @@ use super::{
 };
 use crate::{
     analysis::{
-        Consent, DiskLimits, Finding, FindingCode, InputFindings, NotChecked, Proposal, Purpose, RECREATED,
-        Reassignment, Review, Severity, check_throttle, implied_goal, staleness,
+        COMFORTABLE_PERCENT, Consent, DiskLimits, Finding, FindingCode, InputFindings, NotChecked, Proposal,
+        Purpose, RECREATED, Reassignment, Review, Severity, check_throttle, implied_goal, staleness,
     },
     error::{Error, count_of, named},
     execute::{
@@ -37,8 +37,6 @@ use crate::{
 };
 
 const MOVES_PER_BROKER: u32 = 5;
-/// The highest disk use that a run allows by default.
-pub(crate) const DISK_PERCENT: u32 = 90;
 const CLEAR: &str = "remove the throttles that no reassignment uses";
 
 /// The first step of a run.
@@ -165,7 +163,7 @@ fn validate(
         return Ok(step);
     }
     let rollback = reversed(&targets, run.cluster_id.clone());
-    let goal = plan.goal.reversed(common_factor(&rollback));
+    let goal = ruled.marks.undoing(&plan.goal, common_factor(&rollback));
     let rollback = rollback.with_details(&goal.into())?;
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
@@ -197,7 +195,7 @@ pub(super) fn new_run(
         max_moves_per_broker: request.max_moves_per_broker.unwrap_or(MOVES_PER_BROKER),
         max_disk_percent: request
             .max_disk_percent
-            .or((!request.cluster.disks.is_empty()).then_some(DISK_PERCENT)),
+            .or((!request.cluster.disks.is_empty()).then_some(COMFORTABLE_PERCENT)),
         baseline: observed.health(),
         bytes: None,
         pace: None,

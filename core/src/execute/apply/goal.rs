@@ -8,8 +8,7 @@ use crate::{
     cluster::BrokerId,
     error::{are, named},
     execute::{RuleRecord, StepStatus, mark_records, observed::Observed},
-    formats::broker_list_text,
-    state::{CORDONED_LOG_DIRS, Marks, PlanGoal, ids_where, takes_replicas},
+    state::{CORDONED_LOG_DIRS, Marks, PlanGoal, broker_list_text, ids_where, missing, takes_replicas},
 };
 
 /// The first release in which log directories can be cordoned (KIP-1066).
@@ -27,7 +26,7 @@ pub(super) fn recorded_text(goal: &PlanGoal) -> String {
     for (ids, state) in [
         (goal.retires(), "retiring"),
         (goal.leaves_demoted(), "demoted"),
-        (&goal.restores, "back in service"),
+        (&missing(&goal.restores, &goal.demotes), "back in service"),
     ] {
         if !ids.is_empty() {
             parts.push(format!("{} {} {state}", named(ids), are(ids.len())));
@@ -82,7 +81,8 @@ fn unrecorded(known: &Marks, goal: &PlanGoal) -> Vec<Finding> {
         );
         add(ids, message);
     }
-    let outdated: Vec<BrokerId> = goal.restores.iter().copied().filter(|id| known.can_restore(*id)).collect();
+    let mut outdated = goal.restores.clone();
+    outdated.retain(|id| known.is_retiring(*id) || known.can_restore(*id) && !wanted.can_restore(*id));
     let message = format!("remove {} from the settings retiring and demoted", named(&outdated));
     add(outdated, message);
     findings

@@ -31,4 +31,3 @@ mod throttles;
 mod transitions;
 mod window;
 mod work;
-pub(crate) use begin::DISK_PERCENT as APPLY_DISK_PERCENT;

@@ -23,7 +23,7 @@ use crate::{
         tool_brokers::tool_brokers_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TOPICS},
-    state::{BROKER_RACK, ClusterFacts, Origin, Part, Scope, Sizes},
+    state::{BROKER_RACK, ClusterFacts, Origin, Page, Part, Scope, Sizes},
     value::{Field, Note, NoteCode, Object, Value},
 };
 
@@ -271,6 +271,9 @@ fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, E
     }
     if facts.has(Part::Topics) {
         facts.snapshot.brokers.take_if(|brokers| brokers.is_empty() && hints.part != Some(Part::Brokers));
+        if let Some(page) = page_of(value) {
+            facts.add_page(page);
+        }
     }
     facts.snapshot.cluster_id = cluster_id_in(value);
     facts.snapshot.settings =
@@ -282,6 +285,17 @@ fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, E
         add_parsed(&object, field, &mut input)?;
     }
     Ok(input.with_notes(notes, hints))
+}
+
+/// Recognizes a page of kafka-ui's topics, or of a response to `DescribeTopicPartitions`.
+fn page_of(listing: &Value) -> Option<Page> {
+    if let Some(Value::Int(count @ 2..)) = listing.at("pageCount") {
+        let first = get(listing, "topics").and_then(first).and_then(|topic| topic.text_at("name"));
+        return Some(Page::OneOf { count: *count, first: first.map(Into::into) });
+    }
+    let cursor = get(listing, "nextCursor")?;
+    let Value::Int(partition) = cursor.at("partitionIndex")? else { return None };
+    Some(Page::Before { topic: cursor.text_at("topicName")?.into(), partition: *partition })
 }
 
 /// Adds the fields that only a result of `parse` has.

@@ -14,7 +14,7 @@ use super::{
     warning::{PlacementWarning, WarningKind},
 };
 use crate::{
-    analysis::{Judge, Ledger, Sizes, Totals},
+    analysis::{Doubts, Judge, Ledger, Sizes, Totals},
     cluster::BrokerId,
     error::Error,
     placement::{EligibleSet, IsolationRules, Spread},
@@ -34,6 +34,7 @@ pub(crate) struct Loaded<'a> {
     pub(crate) sizes: &'a Sizes,
     pub(crate) totals: &'a Totals,
     pub(crate) ledger: Ledger,
+    pub(crate) doubts: &'a Doubts,
 }
 
 /// Places the request's topics. `known` has the current state and the stated replica size of each.
@@ -75,6 +76,7 @@ pub(crate) fn place_balanced(
         sizes: cluster.sizes,
         totals: cluster.totals,
         ledger: cluster.ledger,
+        doubts: cluster.doubts,
         candidates: &candidates,
         seed: request.seed,
     });

@@ -1,6 +1,6 @@
 //! The findings and the verdict of a placement.
 
-use alloc::{borrow::Cow, collections::BTreeSet, format, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::{
     report::{Check, PlacementCheck},
@@ -35,14 +35,34 @@ impl Placement {
         Cow::Owned(check.unwrap_or_else(|error| PlacementCheck::of_conflict(&error)))
     }
 
+    /// Returns why the placement should not be used as it is, if it has an error. It does not run a deferred check, whose
+    /// errors the placer has reported too.
+    #[must_use]
+    pub fn first_error(&self) -> Option<String> {
+        if let Check::Done(check) = &self.check {
+            return check
+                .findings
+                .iter()
+                .find(|it| it.severity == Severity::Error)
+                .map(|it| it.message.clone());
+        }
+        let ignored = self.warnings.iter().find(|it| it.kind == WarningKind::RuleIgnored);
+        let failed =
+            self.topics.iter().find_map(|it| Some(format!("{}: {}", it.name, it.outcome.as_ref().err()?)));
+        ignored.map(|it| it.message.clone()).or(failed)
+    }
+
     /// Sets the result of the check, and adds a warning for each problem that the placer has not reported.
     pub(crate) fn set_check(&mut self, check: PlacementCheck) {
         // Only the check knows whether the growth is allowed.
         self.warnings.retain(|warning| warning.kind != WarningKind::ProtectedTopic);
         let unplaced: BTreeSet<_> = self.details().unplaced.into_iter().map(|it| it.topic).collect();
         let (own, mut narrow) = (self.warnings.len(), 0_u64);
-        // A pod with few racks is only an info of the check, but whoever places a topic there should see it.
-        let is_shown = |it: &&Finding| it.severity > Severity::Info || it.code == FindingCode::PodRacksNarrow;
+        // Too few racks are only an info of the check, but whoever places a topic there should see it.
+        let is_shown = |it: &&Finding| {
+            it.severity > Severity::Info
+                || matches!(it.code, FindingCode::PodRacksNarrow | FindingCode::RackRetiring)
+        };
         for finding in check.findings.iter().filter(is_shown) {
             let Some(kind) = kind_of(finding) else { continue };
             let covers = |it: &PlacementWarning| {

@@ -110,6 +110,10 @@ warning_kinds! {
         SingleReplica = "SINGLE_REPLICA" as ReplicationFactorChange,
         /// A broker that a held or failed deployment has put in doubt would lead new partitions.
         SuspectBroker = "SUSPECT_BROKER" as UnavailableBrokersListed,
+        /// The pods or rules in use differ from the published ones, so `apply` rejects the placement.
+        RuleConflict = "RULE_CONFLICT" as PodsWithoutRule,
+        /// Replicas share a rack, because all brokers of another rack are retiring.
+        RackRetiring = "RACK_RETIRING" as UnusableBrokers,
     }
 }
 

@@ -43,7 +43,7 @@ impl Recommendation {
                 choice.interval
             );
             let problems = Problems { findings: &findings, causes: &[] };
-            let mut lines = choice.lines(&self.exempt);
+            let mut lines = choice.lines(&choice.rule.matcher.exemptions().into());
             lines.extend(rates.map(OverviewLine::write_rates));
             choice.overview = Overview::new(headline, lines, not_checked.clone(), problems);
         }

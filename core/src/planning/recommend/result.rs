@@ -17,11 +17,13 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Recommendation {
-    /// The overall result: fine if a choice works and the input is complete.
+    /// The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that
+    /// `apply` accepts.
     pub verdict: Verdict,
     /// The number of findings of each severity.
     pub counts: Counts,
     /// Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings.
+    /// Those of the first choice that affect the verdict are repeated here.
     pub findings: Vec<Finding>,
     /// The name of the canary pod.
     pub pod: String,

@@ -8,9 +8,8 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerLoad, DAY_SECONDS, Judge, Led, Ledger, Sizes, Totals,
+        BrokerLoad, DAY_SECONDS, Doubt, Judge, Led, Ledger, Sizes, Totals,
         fair_share::{Disk, Holding, Shares, tolerance::small_replica},
-        without_directory,
     },
     cluster::BrokerId,
     reassign::dense::{Index, NONE, Table as _, index},
@@ -27,15 +26,15 @@ pub(super) struct Node {
     pub(super) id: BrokerId,
     pub(super) rack: u32,
     pub(super) is_live: bool,
-    /// Whether it is retiring, or has no working disk.
-    pub(super) is_drained: bool,
+    /// Why it should get no replica, besides a full disk.
+    pub(super) doubt: Option<Doubt>,
     pub(super) is_demoted: bool,
     pub(super) disk: Disk,
 }
 
 impl Node {
     pub(super) const fn should_lead(&self) -> bool {
-        !self.is_drained && !self.is_demoted
+        self.doubt.is_none() && !self.is_demoted
     }
 }
 
@@ -88,8 +87,7 @@ pub(super) struct Placing {
 impl<'j> ClusterLoad<'j> {
     /// Measures the cluster. Without sizes, a replica is taken to have the mean size that the new topics state.
     pub(super) fn new(request: BalanceRequest<'j>) -> Self {
-        let BalanceRequest { topics, expected_mean, judge, totals, ledger, sizes, .. } = request;
-        let failed = without_directory(sizes);
+        let BalanceRequest { topics, expected_mean, judge, totals, ledger, doubts, .. } = request;
         let (ids, totals) = (judge.index().ids(), totals.clone());
         let typical = totals.mean_size().or(expected_mean.map(i128::from)).unwrap_or(0);
         let mut holdings = Vec::new();
@@ -113,8 +111,8 @@ impl<'j> ClusterLoad<'j> {
             id: *id,
             rack: judge.rack_number(*id).unwrap_or(0),
             is_live: judge.is_active(*id),
-            is_drained: judge.marks().is_retiring(*id) || failed.contains(id),
-            is_demoted: judge.marks().is_demoted(*id),
+            doubt: doubts.against_using(*id),
+            is_demoted: doubts.of(*id).contains(&Doubt::Demoted),
             disk,
         };
         let nodes = ids.iter().zip(disks).map(node).collect();

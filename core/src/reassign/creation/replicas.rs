@@ -7,6 +7,7 @@ use super::{
     racks::{ShortRacks, overfull_racks},
 };
 use crate::{
+    analysis::Doubt,
     analysis::fair_share::{
         Disk, Pace,
         tolerance::{FAIR, HIGHEST, NEARLY_FAIR, equally_good},
@@ -26,7 +27,7 @@ enum Objection {
     #[default]
     None,
     OverfullRack,
-    Drained,
+    Doubtful,
     Full,
     Down,
 }
@@ -194,12 +195,12 @@ impl ClusterLoad<'_> {
     fn objection(&self, broker: Index, topic: &Placing) -> Objection {
         let node = self.nodes.at(broker);
         let room = self.ledger.room_for_next(node.id, self.ledger.preferred_percent());
-        if !node.is_live {
+        if !node.is_live || node.doubt == Some(Doubt::LooksStopped) {
             Objection::Down
         } else if room.is_some_and(|room| room < topic.stated.unwrap_or(0).into()) {
             Objection::Full
-        } else if node.is_drained || (node.is_demoted && topic.factor == 1) {
-            Objection::Drained
+        } else if node.doubt.is_some() || (node.is_demoted && topic.factor == 1) {
+            Objection::Doubtful
         } else if topic.avoided_racks.contains(&node.rack) {
             Objection::OverfullRack
         } else {

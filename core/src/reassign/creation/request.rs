@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{BrokerLoad, Judge, Ledger, Sizes, Totals},
+    analysis::{BrokerLoad, Doubts, Judge, Ledger, Sizes, Totals},
     cluster::BrokerId,
     placement::{Assignment, TopicSpecs},
     state::{ClusterState, TopicState},
@@ -27,6 +27,7 @@ pub(crate) struct BalanceRequest<'a> {
     pub(crate) sizes: &'a Sizes,
     pub(crate) totals: &'a Totals,
     pub(crate) ledger: Ledger,
+    pub(crate) doubts: &'a Doubts,
     /// The brokers that may get replicas, for each eligible set.
     pub(crate) candidates: &'a [Vec<BrokerId>],
     pub(crate) seed: i64,

@@ -110,7 +110,8 @@ fn cap_sizes(leaders: &mut Leaders) {
             }
         });
     }
-    for at in oversized {
+    let mut unnoticed = Vec::new();
+    for &at in &oversized {
         let Partition { size, leader, .. } = partitions.at(at);
         let pod = brokers.at(leader).pod.unwrap_or(NONE);
         let mean = u64::try_from(rest.at(pod).bytes / rest.at(pod).brokers.max(1)).unwrap_or(u64::MAX);
@@ -120,6 +121,34 @@ fn cap_sizes(leaders: &mut Leaders) {
         partitions.update(at, |partition| partition.size -= cut);
         brokers.update(leader, |broker| broker.bytes -= i128::from(cut));
         pods.update(pod, |pod| pod.bytes -= i128::from(cut));
+        unnoticed.extend((room > mean / 2).then_some(at));
+    }
+    separate(leaders, &oversized, &unnoticed);
+}
+
+/// Gives oversized partitions different leaders, and keeps those. `unnoticed` are the ones that count for so little that
+/// two of them on one broker would cost nothing.
+fn separate(leaders: &mut Leaders, oversized: &[Index], unnoticed: &[Index]) {
+    let mut led = vec![0_u32; leaders.brokers.len()];
+    for at in oversized {
+        led.update(leaders.partitions.at(*at).leader, |count| *count += 1);
+    }
+    // A move can make room for another, so a second run would otherwise find more.
+    while let Some((at, from, to)) = unnoticed.iter().rev().find_map(|at| {
+        let partition = leaders.partitions.at(*at);
+        let to = leaders
+            .candidates_of(partition)
+            .iter()
+            .copied()
+            .min_by_key(|to| (led.at(*to), leaders.brokers.at(*to).bytes))?;
+        (led.at(to) + 1 < led.at(partition.leader)).then_some((*at, partition.leader, to))
+    }) {
+        led.update(from, |count| *count -= 1);
+        led.update(to, |count| *count += 1);
+        leaders.transfer(at, to);
+    }
+    for at in unnoticed {
+        leaders.partitions.update(*at, |partition| partition.candidates = (0, 0));
     }
 }
 

@@ -38,10 +38,10 @@ impl Planner<'_> {
         self.spread_busy_successors();
     }
 
-    /// Orders the partitions whose replicas a plan replaces. The sorted `avoided` brokers get no leaders.
-    pub(super) fn order_replacements(&mut self, stated: &PlanGoal, avoided: &[BrokerId]) {
+    /// Orders the partitions whose replicas a plan replaces.
+    pub(super) fn order_replacements(&mut self, stated: &PlanGoal) {
         // The brokers that were named to receive replicas are not the only ones that may lead.
-        let all = self.pools.with_excluded(avoided);
+        let all = self.pools.reopened();
         let receivers = core::mem::replace(&mut self.pools, all);
         // One broker that replaces another takes its place in every list.
         if stated.empties.len() == 1 && stated.fills.len() == 1 {
@@ -50,6 +50,7 @@ impl Planner<'_> {
             self.order_replicas();
         }
         self.pools = receivers;
+        self.count_tiered_followers();
     }
 
     /// Runs only the first step.
@@ -59,17 +60,19 @@ impl Planner<'_> {
     }
 
     /// Gives the partitions of demoted brokers another preferred leader. It is an obstacle if one of `required` keeps any.
+    ///
+    /// A new replica on a doubtful broker does not lead either.
     pub(super) fn replace_demoted_leaders(&mut self, required: &[BrokerId]) {
-        let marks = self.judge.marks();
-        if !marks.has_demoted() {
-            return;
-        }
+        let (marks, doubts) = (self.judge.marks(), self.pools.doubts);
         for change in &mut self.changes {
-            let first = change.slots.first().and_then(|slot| slot.broker());
-            let Some(demoted) = first.filter(|id| marks.is_demoted(*id)) else { continue };
+            let demoted = match change.slots.first() {
+                Some(Slot::Kept(id)) if marks.is_demoted(*id) => *id,
+                Some(Slot::New(Some(id))) if doubts.against_leading(*id).is_some() => *id,
+                _ => continue,
+            };
             let is_able = |slot: &&Slot| match **slot {
                 Slot::Kept(id) => !marks.contains(id) && self.judge.is_up(id) && change.is_in_sync(id),
-                Slot::New(id) => id.is_some_and(|id| !marks.contains(id)),
+                Slot::New(id) => id.is_some_and(|id| doubts.against_leading(id).is_none()),
             };
             let able = change.slots.iter().filter(is_able).filter_map(|slot| slot.broker());
             match able.min_by_key(|id| (!self.pools.may_lead(change, *id), self.pools.load(*id).leaders)) {

@@ -100,7 +100,7 @@ impl Planner<'_> {
             groups = pods;
         }
         for group in &mut groups {
-            group.retain(|id| self.judge.takes_leaders(*id));
+            group.retain(|id| self.pools.doubts.against_leading(*id).is_none());
         }
         groups
     }
@@ -135,7 +135,7 @@ impl Planner<'_> {
             let is_fixed = pass == Pass::Ordinary && is_internal(&state.name);
             let sizes = sizes.of(state);
             for now in &state.partitions {
-                let size = weight(sizes.leader_load(now));
+                let size = weight(sizes.leader_load(state, now));
                 let change = changes.next_if(|(change, _)| core::ptr::eq(change.now, now));
                 let first = change.map_or_else(
                     || now.target().first().copied(),

@@ -320,6 +320,7 @@ impl ClusterFacts<'_> {
             cluster_ids: _,
             assignments,
             former_brokers: _,
+            pages,
             configs,
             rule_topic,
             declared_rule: _,
@@ -342,6 +343,7 @@ impl ClusterFacts<'_> {
         choose(&mut self.pending.rule_topic, rule_topic, Effect::Replace);
         choose(&mut self.pending.racks, racks, Effect::Replace);
         self.pending.assignments.extend(assignments);
+        self.pending.pages.extend(pages);
         self.pending.configs.append(configs);
     }
 

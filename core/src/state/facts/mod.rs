@@ -14,4 +14,4 @@ mod types;
 pub(crate) use configs::Configs;
 pub(crate) use coverage::Coverage;
 pub(crate) use merge::{Rank, Subject};
-pub(crate) use types::{ClusterFacts, Labels, Listing, Origin, Overrides, PartNotes, Scope, Source};
+pub(crate) use types::{ClusterFacts, Labels, Listing, Origin, Overrides, Page, PartNotes, Scope, Source};

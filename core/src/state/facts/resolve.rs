@@ -28,6 +28,7 @@ impl ClusterFacts<'_> {
     pub(crate) fn resolve(&mut self, is_lenient: bool) -> Result<(), Error> {
         self.check_cluster_id()?;
         self.add_assignments();
+        self.join_pages();
         if self.pending.changed.iter().any(|part| matches!(part, Part::Brokers | Part::Topics)) {
             self.remove_unlisted_topics();
             self.add_stopped();

@@ -79,6 +79,7 @@ pub(crate) struct Pending {
     pub(crate) assignments: Vec<ClusterState>,
     /// The brokers of lists that were replaced. They supply the rack and pod of a stopped broker.
     pub(crate) former_brokers: Vec<Broker>,
+    pub(crate) pages: Vec<Page>,
     pub(crate) configs: Configs,
     /// What the rule topic declares, if it was read.
     pub(crate) rule_topic: Option<Published>,
@@ -87,6 +88,15 @@ pub(crate) struct Pending {
     /// Pod maps, the weakest first.
     pub(crate) pods: Vec<Labels>,
     pub(crate) overrides: Overrides,
+}
+
+/// What one page of a longer listing says about the others.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Page {
+    /// It is one of `count` pages. It has no number, so its first topic identifies it.
+    OneOf { count: i64, first: Option<String> },
+    /// The next page starts with this partition.
+    Before { topic: String, partition: i64 },
 }
 
 /// The racks or pods of brokers.

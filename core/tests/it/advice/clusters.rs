@@ -28,6 +28,7 @@ pub(super) struct Cluster {
     pub(super) brokers: i32,
     pub(super) canaries: Vec<i32>,
     pub(super) fenced: Vec<i32>,
+    pub(super) retiring: Vec<i32>,
     pub(super) voters: Vec<i32>,
     pub(super) topics: Vec<Topic>,
     /// The size of every broker's disk.
@@ -128,7 +129,8 @@ impl Cluster {
         };
         let live = || (1..=self.brokers).filter(|id| self.is_up(*id));
         json!({
-            "podstripeSnapshot": 2,
+            "podstripeSnapshot": 4,
+            "settings": (!self.retiring.is_empty()).then(|| json!({"rules": [], "retiring": self.retiring})),
             "brokers": (1..=self.brokers).map(broker).collect::<Value>(),
             "topics": self.topics.iter().map(topic).collect::<Value>(),
             "logDirs": {"version": 1, "brokers": live().map(logs).collect::<Value>()},

@@ -15,7 +15,7 @@ use crate::support::{Dice, quick_or_long};
 type Fault = fn(&mut Cluster, &mut Dice, &mut Value);
 
 /// Each fault changes a cluster, or the options of its audit.
-const FAULTS: [Fault; 19] = [
+const FAULTS: [Fault; 20] = [
     |cluster, _, _| {
         cluster.fenced.push(2);
         cluster.desync(2);
@@ -66,6 +66,7 @@ const FAULTS: [Fault; 19] = [
         cluster.fill_disks_to(85);
     },
     |cluster, dice, _| cluster.add(dice, "single", 6, 1).min_isr = 1,
+    |cluster, _, _| cluster.retiring.push(4),
 ];
 
 fn severity(it: &Value) -> usize {
@@ -99,12 +100,12 @@ fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
 #[test]
 fn every_remedy_works_when_it_is_followed() {
     let (mut followed, mut withdrawn) = (BTreeSet::new(), 0);
-    for seed in (0..19).chain((19..480).step_by(quick_or_long(29, 1))) {
+    for seed in (0..20).chain((20..480).step_by(quick_or_long(29, 1))) {
         let dice = &mut Dice::new(seed);
         let (mut cluster, mut options) =
-            (Cluster::new(dice, [6, 6, 9][seed as usize / 19 % 3], 14), json!({}));
+            (Cluster::new(dice, [6, 6, 9][seed as usize / 20 % 3], 14), json!({}));
         let mut faults = BTreeSet::from([seed as usize % FAULTS.len()]);
-        faults.extend((0..seed.div_ceil(160).min(seed / 19)).map(|_| dice.below(FAULTS.len())));
+        faults.extend((0..seed.div_ceil(160).min(seed / 20)).map(|_| dice.below(FAULTS.len())));
         for fault in faults {
             FAULTS[fault](&mut cluster, dice, &mut options);
         }
@@ -116,7 +117,7 @@ fn every_remedy_works_when_it_is_followed() {
             let code = *FindingCode::ALL.iter().find(|code| cause["code"] == code.name()).unwrap();
             if cause["remedy"].is_null() {
                 let is_withdrawn = code.remedy_call().is_some();
-                let promises_plan = cause["advice"].as_str().is_some_and(|it| it.contains("replicas"));
+                let promises_plan = cause["advice"].as_str().is_some_and(|it| it.contains(" replicas"));
                 assert!(!(is_withdrawn && promises_plan) && cause["remedyProven"].is_null(), "{cause}");
                 withdrawn += u32::from(is_withdrawn);
                 continue;

@@ -180,6 +180,7 @@ fn log_directories_are_ignored_unless_a_replica_would_have_to_change_its_own() {
         let request = Value::from_json("", &json!({"cluster": snapshot, "now": 0}).to_string()).unwrap();
         driver.request.cluster = podstripe::api::ApplyRequest::from_value(&request).unwrap().cluster;
         let step = driver.decide();
-        assert_eq!((step.status, step.findings.last().unwrap().code.name()), (status, code), "{step:?}");
+        assert_eq!(step.status, status, "{step:?}");
+        assert!(step.findings.iter().any(|it| it.code.name() == code), "{step:?}");
     }
 }

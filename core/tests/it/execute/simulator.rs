@@ -372,6 +372,7 @@ impl Kafka {
         let broker = |(id, node): (&i32, &Node)| Broker {
             fenced: !node.up,
             pod: node.pod.map(Into::into),
+            rack: podstripe::cluster::Rack::None,
             ..Broker::new(*id)
         };
         snapshot.brokers = Some(self.nodes.iter().map(broker).collect());

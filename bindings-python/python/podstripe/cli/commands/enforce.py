@@ -15,7 +15,8 @@ from ..framework.completion import topic_names
 from ..framework.groups import Without
 from ..framework.options import FILTERS, LIMITS, OUTPUT, bytes_of, file, number, option, rate, seconds
 from ..framework.run import Run
-from ..framework.session import AcceptLosses, IgnoreClusterRule, Session, Yes, changing, interruptible, message_of
+from ..framework.session import AcceptLosses, IgnoreClusterRule, Session, changing, interruptible, message_of
+from ..framework.shared import Yes
 from ..io.files import read_document
 from ..io.live import DEFAULT_SECONDS, connected
 

@@ -19,7 +19,7 @@ from ..layout.page import say
 if TYPE_CHECKING:
     from ... import Placement
 
-EXPECTED = ("KEYS_MOVE", UNSHOWN)
+EXPECTED = ("KEYS_MOVE", "RACK_RETIRING", UNSHOWN)
 """The warnings that only describe what was asked for."""
 
 

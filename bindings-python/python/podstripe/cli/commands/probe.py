@@ -11,7 +11,8 @@ from ..framework.groups import Without
 from ..framework.marks import MarkOptions
 from ..framework.options import PROBE, file, numbers, seconds
 from ..framework.probe_options import ProbeOptions, naming_thresholds
-from ..framework.session import Session, Yes, changing, interruptible
+from ..framework.session import Session, changing, interruptible
+from ..framework.shared import Yes
 from ..io.files import read_text
 from ..layout.page import say
 

@@ -96,7 +96,7 @@ def _plan(
     if selection is not None:
         goal |= selection.arguments(cluster.brokers)
     if moves:
-        goal |= {"require_racks": True, "throttle": throttle or None, **vars(options.limits)}
+        goal |= {"throttle": throttle or None, **vars(options.limits)}
     planned = planner(cluster, **goal, internal_topics=options.internal_topics)
     is_empty = not unbuilt(planned.plan, "partitions")
     impact = None if run.format or is_empty else cluster.impact(planned.plan, throttle=throttle)

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import os
-from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated
 
-from ..._atomic import replacing
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile
 from ..framework.command import FINDINGS, Result, command
@@ -16,12 +13,11 @@ from ..framework.groups import Without
 from ..framework.options import OUTPUT, number, option, percentage
 from ..framework.rules import IgnoreUnknownPod, Rule, RulesFile
 from ..framework.run import Run
-from ..framework.shared import MaxDiskPercent, Voters
+from ..framework.shared import MaxDiskPercent, Voters, Yes
 from ..framework.topic_filter import TopicFilter
+from ..io.adoption import PODS, is_adopted, write_choice
 from ..io.output import check_outputs
-from ..io.settings import DEFAULT, extended_file, is_typed
-
-PODS = Path("pods.json")
+from ..io.settings import DEFAULT, is_typed
 
 MaxExposure = Annotated[
     int | None,
@@ -31,7 +27,7 @@ Write = Annotated[
     bool,
     option(
         "--write",
-        "Save the choice in pods.json and podstripe.toml in the working directory. Never overwrites pods or settings.",
+        "Save the choice in pods.json and podstripe.toml in the working directory. Asks before it replaces a pod.",
         OUTPUT,
     ),
 ]
@@ -62,12 +58,13 @@ def recommend(
     choice: Choice = None,
     write: Write = False,
     write_properties: WriteProperties = None,
+    yes: Yes = False,
 ) -> Result:
     """Recommend the canary pod and interval.
 
     Shows the best choice and alternatives, each with its exposure, coverage, bytes to copy and fullest disk. A pod and
     rule that the cluster already has come first if they work. In every choice, both pods span the racks and hold every
-    replication factor, the disks fit, and the quorum keeps its majority without the pod.
+    replication factor, no disk overflows, and the quorum keeps its majority without the pod.
 
     If nothing works, it says what would help. --canary-interval limits the search to one interval, and 0
     ignores the current rule.
@@ -79,6 +76,7 @@ def recommend(
       podstripe recommend --bootstrap-server b:9092
       podstripe recommend --snapshot cluster.json --max-exposure 5 --exclude 1,2
       podstripe recommend --snapshot cluster.json --choice 2 --write
+      podstripe recommend --bootstrap-server b:9092 --exclude 1,2,3 --write
     \b
     Exit codes: 0 success, 1 no choice or warnings (see --fail-on), 2 bad input.
     """
@@ -113,45 +111,16 @@ def recommend(
         files |= {write_properties / it.name: it.contents for it in found.choices[at].server_properties}
         for path in files:
             check_outputs({"--output": run.output, "--write-properties": path}, ())
-    _create(files)
+    replaces = is_adopted()
+    write_choice(files, is_confirmed=yes)
     failed = bool(write or write_properties) and not found.choices
     # Many clusters have no choice without a warning, so those count only on request.
     is_strict = is_typed("--fail-on")
+    of_first = [it.code for first in found.choices[:1] for it in found.findings if it in first.findings]
     return Result(
         found,
-        lambda page: write_recommendation(page, found, at, is_written=write),
+        lambda page: write_recommendation(page, found, at, is_written=write, replaces=replaces),
         failed=failed,
         found=is_strict and any(it.severity != "info" for shown in found.choices[at : at + 1] for it in shown.findings),
-        accepted=() if is_strict else ("QUORUM_UNKNOWN", "RACKS_UNKNOWN", "SIZES_UNKNOWN"),
+        accepted=of_first if is_strict else (*of_first, "QUORUM_UNKNOWN", "RACKS_UNKNOWN", "SIZES_UNKNOWN"),
     )
-
-
-def _create(files: Mapping[Path, str]) -> None:
-    """Writes all of the files or none. One that already has the same text stays as it is."""
-    created: list[Path] = []
-    extended = extended_file(files[DEFAULT]) if DEFAULT in files else None
-    # The settings come last, because an extended file is not restored after an error.
-    for path in sorted(files, key=lambda it: it == DEFAULT):
-        text = files[path]
-        try:
-            if (
-                os.path.isfile(path)
-                and path.stat().st_size == len(text.encode())
-                and path.read_bytes() == text.encode()
-            ):
-                continue
-            if path == DEFAULT and extended is not None:
-                with replacing(path) as temporary:
-                    temporary.write_bytes(extended.encode())
-                continue
-            path.parent.mkdir(parents=True, exist_ok=True)
-            with path.open("xb") as file:
-                created.append(path)
-                file.write(text.encode())
-        except OSError as error:
-            for each in created:
-                each.unlink()
-            exists = isinstance(error, FileExistsError)
-            reason = "already exists; move it away first" if exists else f"cannot be written: {error.strerror}"
-            flag = "--write" if path in (PODS, DEFAULT) else "--write-properties"
-            raise CommandError(f"{flag}: {path} {reason}. No file was changed") from error

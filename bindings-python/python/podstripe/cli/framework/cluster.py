@@ -222,6 +222,7 @@ class ClusterOptions:
         keywords |= {"min_insync_replicas": self.min_insync_replicas, "kafka_version": self.kafka_version}
         keywords |= {"cluster_id": self.source.cluster_id, **self.marks.arguments()}
         if self.topics:
+            plan = self.topics.naming(plan)
             texts = {"plan": plan, "current": snapshot if current is None else current}
             texts = self.topics.filtered({name: text for name, text in texts.items() if text is not None})
             plan, current = texts.get("plan"), texts.get("current")

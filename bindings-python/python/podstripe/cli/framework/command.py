@@ -14,8 +14,10 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
+from warnings import catch_warnings, filterwarnings
 
 from ... import Placement
+from ..._clients import EXPORT_WARNING
 from ..errors import FOUND, exit_code, only_one_of
 from ..io.files import check_standard_input
 from ..io.output import check_outputs, choose_colours, written_to
@@ -147,7 +149,10 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
             check_standard_input(*inputs)
             with working(run.name) as run.progress, run.naming_inputs():
                 result = call(function, values, run)
-            return _finish(run, result, output, output.fail_on if FailOn in output_options else "never")
+            with catch_warnings():
+                # The command shows every finding itself.
+                filterwarnings("ignore", EXPORT_WARNING)
+                return _finish(run, result, output, output.fail_on if FailOn in output_options else "never")
 
         return typer_command(function, options, invoke)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import signal
-import sys
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
@@ -14,7 +13,7 @@ from ...kafka._admin import Admin, Connect
 from ..errors import INTERRUPTED, CommandError, Unreachable
 from ..io.files import check_standard_input
 from ..io.live import DEFAULT_SECONDS, connected
-from ..io.output import choose_colours
+from ..io.output import ask, choose_colours
 from ..layout.page import say
 from .cluster import ClusterId, ClusterOptions, CommandConfig, KafkaVersion, PodsFile, RacksFile, Timeout, parts_of
 from .command import Color
@@ -23,11 +22,11 @@ from .marks import MarkOptions
 from .options import LIVE, OUTPUT, option
 from .rules import IgnoreUnknownPod, RuleOptions
 from .run import Run
+from .shared import Yes
 
 if TYPE_CHECKING:
     from ... import Cluster
 
-Yes = Annotated[bool, option("--yes", "Do not ask for confirmation.", short="-y")]
 TakeOver = Annotated[
     bool, option("--take-over", "In an emergency, take the cluster's lease from the run that holds it.")
 ]
@@ -109,13 +108,7 @@ class Session:
 
     def ask(self, question: str) -> bool:
         """Returns whether the user agrees."""
-        if self.yes:
-            return True
-        if sys.stdin is None or not sys.stdin.isatty():
-            raise CommandError("cannot ask for confirmation without a terminal; pass --yes, or --dry-run to only look")
-        sys.stdout.flush()
-        print(f"{question} [y/N] ", end="", file=sys.stderr, flush=True)
-        return sys.stdin.readline().strip().lower() in ("y", "yes")
+        return self.yes or ask(question, "pass --yes, or --dry-run to only look")
 
 
 @contextmanager

@@ -141,3 +141,6 @@ class BrokerSelection:
         if unknown or len(set(names)) == 1:
             return {label: (unknown or names)[0]}
         return {"broker_ids": [id for id, name in labels.items() if name in names]}
+
+
+Yes = Annotated[bool, option("--yes", "Do not ask for confirmation.", short="-y")]

@@ -7,11 +7,11 @@ import re
 import signal
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import Annotated, Any
 
-from ... import convert, parse
+from ... import PlacementError, convert, parse
 from ..errors import CommandError, only_one_of
 from .completion import topic_names
 from .options import FILTERS, option
@@ -64,6 +64,16 @@ class TopicFilter:
             )
             raise CommandError(what)
         return found
+
+    def naming(self, plan: str | None) -> str | None:
+        """Returns a --replica-assignment value as a plan for the only --topic, and any other plan as it is."""
+        names = self.topic or []
+        if plan is None or len(names) != 1 or "{" in plan:
+            return plan
+        # The reader of the plan reports any error.
+        with suppress(PlacementError):
+            return convert(plan, "reassignment", format="replica-assignment", topic=names[0])
+        return plan
 
     def filtered(self, texts: Mapping[str, Any]) -> dict[str, Any]:
         """Returns the inputs with only the selected topics."""

@@ -57,3 +57,12 @@ def has_own_stderr() -> bool:
         return sys.stderr.isatty() or not os.path.sameopenfile(sys.stdout.fileno(), sys.stderr.fileno())
     except (AttributeError, OSError, ValueError):
         return False
+
+
+def ask(question: str, otherwise: str) -> bool:
+    """Returns whether the user agrees. `otherwise` says what to do without a terminal."""
+    if sys.stdin is None or not sys.stdin.isatty():
+        raise CommandError(f"cannot ask for confirmation without a terminal; {otherwise}")
+    sys.stdout.flush()
+    print(f"{question} [y/N] ", end="", file=sys.stderr, flush=True)
+    return sys.stdin.readline().strip().lower() in ("y", "yes")

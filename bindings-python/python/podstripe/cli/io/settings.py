@@ -57,7 +57,7 @@ def reads_default_file() -> bool:
 def load_settings() -> None:
     """Reads the file's settings that no variable overrides, and drops those that an option replaces."""
     if (path := config_file()) is not None:
-        for name, value in _read(path).items():
+        for name, value in read_settings(path).items():
             if variable(name) not in os.environ:
                 from_file[name] = str(path.parent / _file_name(value)) if name in FILES else value
     for option, names in REPLACED_BY.items():
@@ -91,30 +91,6 @@ def typed_arguments(options: Collection[str], switches: Collection[str]) -> list
     ]
 
 
-def extended_file(lines: str) -> str | None:
-    """Returns the text of `podstripe.toml` with the settings that it lacks, which are given one to a line.
-
-    Returns `None` if there is no file with settings. It is an error if the file has another value for a given setting.
-    """
-    own = _read(DEFAULT) if DEFAULT.is_file() else {}
-    if not own:
-        return None
-    text = read_text("", DEFAULT, _native.MAX_SETTINGS_BYTES).removeprefix("\ufeff")
-    newline = "\r\n" if "\r\n" in text else "\n"
-    if not text.endswith("\n"):
-        text += newline
-    for line in lines.removesuffix("\n").split("\n"):
-        ((name, value),) = _native.parse_settings("settings", line).items()
-        if name not in own:
-            text += line + newline
-        elif own[name] != value:
-            raise CommandError(
-                f"--write: {DEFAULT} already exists, and has another value for {name}; the choice needs {line}. "
-                "Remove that line, and look at the choices again, because their numbers may change. No file was changed"
-            )
-    return text
-
-
 def _file_name(name: str) -> str:
     """Returns a name that can be opened. It stands for its UTF-8 bytes if the locale cannot encode it."""
     try:
@@ -123,7 +99,8 @@ def _file_name(name: str) -> str:
         return os.fsdecode(name.encode())
 
 
-def _read(path: Path) -> dict[str, str]:
+def read_settings(path: Path) -> dict[str, str]:
+    """Returns the settings in a file, with lists as comma-separated values."""
     try:
         return _native.parse_settings("settings", read_text("", path, _native.MAX_SETTINGS_BYTES))
     except PlacementError as error:

@@ -26,12 +26,14 @@ TRADEOFFS = {
 SEVERITIES = ("error", "warning", "info")
 
 
-def write_recommendation(page: Page, found: Recommendation, at: int, *, is_written: bool) -> None:
-    """Writes the report, with the choice at index `at` in full."""
+def write_recommendation(page: Page, found: Recommendation, at: int, *, is_written: bool, replaces: bool) -> None:
+    """Writes the report, with the choice at index `at` in full. `replaces` is whether the folder had a pod already."""
     choice = found.choices[at] if found.choices else None
     overview = choice.overview if choice else found.overview
     write_overview(page, overview, {"error": found.counts["error"], "warning": 0})
-    findings = [*found.findings, *(choice.findings if choice else ())]
+    # The result repeats some warnings of the first choice.
+    repeated = found.choices[0].findings if found.choices else ()
+    findings = [it for it in found.findings if it not in repeated] + list(choice.findings if choice else ())
     # Whether isolation is worth it matters more than any other finding.
     findings.sort(key=lambda it: (it.code != "LITTLE_BENEFIT", SEVERITIES.index(it.severity)))
     if findings or overview.not_checked:
@@ -55,7 +57,11 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
     elif choice and choice.tradeoff != "current":
         other = ", or --choice N for another" if len(found.choices) > 1 else ""
         condition = IF_ACCEPTED if any(it.severity != "info" for it in findings) else ""
-        end = next_step(page, f"{condition}add --write to save this choice as pods.json and podstripe.toml{other}")
+        if replaces:
+            step = "run this again with --write, which asks before it replaces the pod in pods.json and podstripe.toml"
+        else:
+            step = "add --write to save this choice as pods.json and podstripe.toml"
+        end = next_step(page, f"{condition}{step}{other}")
     if len(found.choices) > 1:
         _write_choices(page, found.choices, len(end))
     page.lines(end)

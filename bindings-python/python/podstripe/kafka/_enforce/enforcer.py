@@ -152,7 +152,7 @@ class Enforcer:
             # `apply` accepts the health that it found as normal, and a broker may have stopped since the survey.
             latest = self._survey()
             if latest.published != survey.published:
-                declined = EnforceEvent("waiting", "the rule or the retiring brokers have changed", survey.violations)
+                declined = EnforceEvent("waiting", "the rule or the marked brokers have changed", survey.violations)
             if declined := declined or _obstacle(latest):
                 return False
             self._budget.spend(step.progress.bytes)
@@ -208,6 +208,8 @@ class Enforcer:
         if planned.plan.partitions:
             message = "waiting for the byte budget to refill" if may_move else "the next call can move more partitions"
             return EnforceEvent("waiting", message, survey.violations, findings)
+        if doubt := next((it for it in reasons if it.code == "DOUBTFUL_BROKER"), None):
+            return EnforceEvent("waiting", doubt.message, survey.violations, findings)
         message = reasons[0].message if reasons else f"the moves of topic {min(held, default='')} failed recently"
         if survey.avoided:
             message += f"; these brokers are retiring or have no pod: {', '.join(map(str, survey.avoided))}"

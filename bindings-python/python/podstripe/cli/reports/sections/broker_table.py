@@ -10,12 +10,12 @@ from ...layout.grid import Column, gauge, width_of, write_table
 from ...layout.listing import ids
 from ...layout.page import BLANK, Page, Span, Tone
 from .broker_rows import BrokerRow, Pair, summarized
-from .brokers import short_name, state
+from .brokers import short_name
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Sequence
 
-    from .... import Broker, BrokerDisk, BrokerLoad, Cluster
+    from .... import BrokerDisk, BrokerLoad, Cluster
 
 MAX_ROWS = 12
 FRAME_LINES = 4
@@ -75,6 +75,7 @@ def write_brokers(
 
 def _rows(cluster: Cluster | None, changes: Sequence[BrokerChange], disks: Sequence[BrokerDisk]) -> list[BrokerRow]:
     known = {} if cluster is None else {broker.id: broker for broker in cluster.brokers}
+    states = {} if cluster is None else {it.broker: ", ".join(it.reasons) for it in cluster.summary.doubtful}
     change_of = {change.broker: change for change in changes}
     disk_of = {disk.broker: disk for disk in disks}
     rows = []
@@ -85,7 +86,7 @@ def _rows(cluster: Cluster | None, changes: Sequence[BrokerChange], disks: Seque
             ids=(id,),
             pod=broker.pod if broker else None,
             rack=broker.rack if broker and isinstance(broker.rack, str) else None,
-            state=_state(cluster, broker) if known else "",
+            state=states.get(id, "") if broker or not known else "not registered",
             replicas=Pair(change.replicas_before, change.replicas_after) if changes else None,
             leaders=Pair(change.leaders_before, change.leaders_after) if changes else None,
             bytes=Pair(disk.bytes_before, disk.bytes_after) if disk else None,
@@ -96,19 +97,6 @@ def _rows(cluster: Cluster | None, changes: Sequence[BrokerChange], disks: Seque
             row = row._replace(percent=percent, peak=disk.percent_peak_number)
         rows.append(row)
     return sorted(rows, key=lambda row: (row.pod is None, row.pod or "", row.rack is None, row.rack or "", row.ids))
-
-
-def _state(cluster: Cluster | None, broker: Broker | None) -> str:
-    if broker is None:
-        return "not registered"
-    states = [state(broker)]
-    if cluster is not None and (settings := cluster.summary.settings) is not None:
-        published = settings.published
-        if broker.id in (*settings.retiring, *(published.drained if published else ())):
-            states.append("retiring")
-        if broker.id in (*settings.demoted, *(published.demoted if published else ())):
-            states.append("demoted")
-    return ", ".join(filter(None, states))
 
 
 def _label(row: BrokerRow) -> str:

@@ -75,13 +75,15 @@ def advice_text(cause: Cause) -> str:
 def _describe(page: Page, group: Group, most: int) -> tuple[str, list[str]]:
     """Returns the message of a group, and the sentences below it. Up to `most` findings are shown in full."""
     cause, first = group.cause, group.examples[0]
-    is_summarized = cause is not None and cause.message != first.message
+    is_summarized = cause is not None and not cause.message.startswith(first.message)
     message = cause.message if cause else first.message
     details = [it.message for it in group.examples[0 if is_summarized else 1 : most]]
     names = [_name(it) for it in group.examples if it.topic is not None and it.code == first.code]
-    if cause and is_summarized and cause.advice and names:
+    summary, separator, obstacle = message.partition("; ")
+    if cause and is_summarized and (cause.advice or obstacle) and names:
         # The summary and the advice leave only the names to add, which are those of the worst findings.
-        message += f" (such as {', '.join(dict.fromkeys(names))})" if group.count > 1 else f" ({names[0]})"
+        examples = f"such as {', '.join(dict.fromkeys(names))}" if group.count > 1 else names[0]
+        message = f"{summary} ({examples}){separator}{obstacle}"
         details = []
     elif (hidden := group.count - min(most, group.count)) > 0:
         details.append(f"and {hidden} more{page.hint('them')}")

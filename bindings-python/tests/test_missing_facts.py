@@ -1,0 +1,103 @@
+"""A result is not fine if its safety depends on a missing fact, and its export is not silent if it has an error."""
+
+import json
+import warnings
+
+import pytest
+from sized_clusters import cluster_of, stock
+from test_cli import podstripe
+from test_doubtful_brokers import rule_log
+from test_fair_shares import codes
+
+from podstripe import Canary, Topic, apply_step, load, parse, place
+
+RACKS = "abcabc"
+TOPICS = stock(RACKS, [6] * 6)
+BROKERS = [{"id": id, "rack": rack} for id, rack in enumerate(RACKS, 1)]
+PODS = {"canary": [1, 2, 3], "stable": [4, 5, 6]}
+
+
+def page(names, count):
+    """Returns a response of kafka-ui."""
+
+    def row(at, replicas):
+        return {"partition": at, "leader": replicas[0], "replicas": [{"broker": id, "inSync": True} for id in replicas]}
+
+    topics = [{"name": it, "partitions": [row(at, ids) for at, (ids, _) in enumerate(TOPICS[it])]} for it in names]
+    return {"pageCount": count, "topics": topics}
+
+
+def test_only_a_change_of_brokers_depends_on_racks():
+    cluster = load([{"id": id} for id in range(1, 7)], page(TOPICS, 1), min_insync_replicas=2)
+    for result in (cluster.drain(1), cluster.fix(), cluster.place(Topic("new", 3, 3)), cluster.recommend()):
+        assert codes(result)["RACKS_UNKNOWN"] == "warning" and result.verdict == "findings"
+    assert codes(cluster.validate(cluster.drain(1).plan))["RACKS_UNKNOWN"] == "warning"
+    for result in (cluster.balance_leaders(1), cluster.drain(1, rack_aware=False), cluster.audit()):
+        assert result.verdict == "fine"
+
+
+def test_a_listing_is_partial_until_all_its_pages_are_given():
+    first, second = page(["t0", "t1", "t2"], 2), page(["t3", "t4", "t5"], 2)
+    for inputs in ([first], [second], [first, first], [json.dumps(first)], [parse(json.dumps(first))]):
+        cluster = load(BROKERS, *inputs, min_insync_replicas=2)
+        for loaded in (cluster, load(cluster.to_json())):
+            for result in (loaded.drain(1), loaded.rebalance(), loaded.audit()):
+                assert codes(result)["PARTIAL_VIEW"] == "warning"
+    for inputs in ([first, second], [second, first], [page(TOPICS, 1)]):
+        assert load(BROKERS, *inputs, min_insync_replicas=2).drain(1).verdict == "fine"
+
+
+def test_a_cursor_shows_that_another_page_follows():
+    first = {"topics": page(["t0"], 1)["topics"], "next_cursor": {"topic_name": "t1", "partition_index": 0}}
+    last = {"topics": page(["t1"], 1)["topics"], "next_cursor": None}
+    assert "PARTIAL_VIEW" in codes(load(BROKERS, first).drain(1))
+    assert "PARTIAL_VIEW" not in codes(load(BROKERS, first, last).drain(1))
+
+
+def test_a_rule_that_is_not_published_yet_is_a_warning_because_apply_rejects_the_plan():
+    published = load(cluster_of(RACKS, TOPICS), rule_log({}, PODS))
+    changed = load(published, canary=Canary("canary", 3))
+    for result in (changed.isolate(), changed.validate(changed.isolate()), changed.place(Topic("new", 6, 3))):
+        assert codes(result)["RULE_CONFLICT"] == "warning"
+    assert apply_step(changed.to_json(), 0, plan=changed.isolate().plan, first=True).status == "rejected"
+    assert "RULE_CONFLICT" not in codes(published.isolate())
+
+
+EXPORTS = [
+    lambda it: it.to_reassignment_json(),
+    lambda it: it.to_client_call("kafka-python", "alter_partition_reassignments"),
+]
+
+
+@pytest.mark.parametrize("export", EXPORTS)
+def test_the_export_of_a_result_with_an_error_warns_its_caller(export):
+    cluster, misspelt = load(cluster_of(RACKS, TOPICS), pods=PODS), Canary("canry", 10)
+    topics = [Topic("new", 6, 3)]
+    for result in (
+        cluster.place(topics, canary=misspelt),
+        cluster.drain(1, canary=misspelt),
+        cluster.generate(canary=misspelt),
+        place(cluster.brokers, topics, canary=misspelt),
+        place(BROKERS, [*topics, Topic("wide", 1, 9)], errors="report"),
+    ):
+        with pytest.warns(UserWarning, match="exporting a result that has an error: .*(canry|wide)") as caught:
+            assert export(result)
+        assert [it.filename for it in caught] == [__file__]
+    with warnings.catch_warnings():
+        warnings.simplefilter("error")
+        assert export(cluster.drain(1)) and export(cluster.place(topics))
+
+
+def test_saving_a_result_with_an_error_warns_its_caller():
+    cluster, misspelt = load(cluster_of(RACKS, TOPICS), pods=PODS), Canary("canry", 10)
+    for result in (cluster.place(Topic("new", 6, 3), canary=misspelt), cluster.drain(1, canary=misspelt)):
+        with pytest.warns(UserWarning, match="exporting a result that has an error: .*canry") as caught:
+            assert cluster.save_plan(result)
+        assert [it.filename for it in caught] == [__file__]
+
+
+def test_the_command_shows_the_error_of_an_export_once():
+    options = "--snapshot - --canary-name canry --canary-interval 10 --ignore-unknown-pod --reassignment-json"
+    line = f"place --topic new --partitions 6 --replication-factor 3 {options}"
+    ended = podstripe(*line.split(), stdin=load(cluster_of(RACKS, TOPICS), pods=PODS).to_json())
+    assert ended.err.count("a rule is ignored") == 1

@@ -1,0 +1,172 @@
+//! Why a broker should get no replica or no leadership. The planners, `balance`, `recommend`, `enforce` and the
+//! reports all ask [`Doubts`].
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec::Vec,
+};
+use serde::Serialize;
+
+use crate::{
+    analysis::{Judge, Ledger},
+    cluster::BrokerId,
+    state::{ClusterState, Leader, Sizes},
+};
+
+/// A reason to prefer another broker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Doubt {
+    Fenced,
+    ShuttingDown,
+    Cordoned,
+    /// All of its log directories have failed.
+    NoDirectory,
+    /// It is listed as running, but none of its replicas is in sync.
+    LooksStopped,
+    /// A held or failed deployment has found a risk there.
+    Suspect,
+    Retiring,
+    /// It may get replicas, but no leadership.
+    Demoted,
+    /// A volume is over the disk limit. It may lead, but gets no replicas.
+    Full,
+}
+
+impl Doubt {
+    /// Returns the label that reports give the broker.
+    pub(crate) const fn label(self) -> &'static str {
+        match self {
+            Self::Fenced => "fenced",
+            Self::ShuttingDown => "shutting down",
+            Self::Cordoned => "cordoned",
+            Self::NoDirectory => "no working disk",
+            Self::LooksStopped => "looks stopped",
+            Self::Suspect => "suspect",
+            Self::Retiring => "retiring",
+            Self::Demoted => "demoted",
+            Self::Full => "too full",
+        }
+    }
+
+    const fn bars_replicas(self) -> bool {
+        !matches!(self, Self::Demoted)
+    }
+
+    const fn bars_leaders(self) -> bool {
+        !matches!(self, Self::Full)
+    }
+}
+
+/// A broker that gets replicas or leadership only if no other will do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct DoubtfulBroker {
+    /// The broker id.
+    pub broker: BrokerId,
+    /// The reasons, as labels for people, such as `suspect` or `too full`.
+    pub reasons: Vec<&'static str>,
+}
+
+/// The doubts about each registered broker that has any.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Doubts(BTreeMap<BrokerId, Vec<Doubt>>);
+
+impl Doubts {
+    /// `out_of_sync` is the result of [`never_in_sync`].
+    pub(crate) fn new(
+        judge: &Judge<'_>,
+        out_of_sync: &BTreeSet<BrokerId>,
+        sizes: &Sizes,
+        ledger: &Ledger,
+    ) -> Self {
+        let (marks, failed) = (judge.marks(), without_directory(sizes));
+        let mut all = BTreeMap::<_, Vec<_>>::new();
+        for broker in judge.cluster().brokers() {
+            let id = broker.id;
+            let room = ledger.room_on_every_volume(id, ledger.preferred_percent());
+            for (doubt, applies) in [
+                (Doubt::Fenced, broker.fenced),
+                (Doubt::ShuttingDown, broker.in_controlled_shutdown),
+                (Doubt::Cordoned, broker.cordoned),
+                (Doubt::NoDirectory, failed.contains(&id)),
+                (
+                    Doubt::LooksStopped,
+                    out_of_sync.contains(&id) && judge.is_active(id) && !failed.contains(&id),
+                ),
+                (Doubt::Suspect, marks.suspects.contains(&id)),
+                (Doubt::Retiring, marks.is_retiring(id)),
+                (Doubt::Demoted, marks.demoted.contains(&id)),
+                (Doubt::Full, room.is_some_and(|room| room < 0)),
+            ] {
+                if applies {
+                    all.entry(id).or_default().push(doubt);
+                }
+            }
+        }
+        Self(all)
+    }
+
+    /// Returns the doubts about a broker, the worst first.
+    pub(crate) fn of(&self, broker: BrokerId) -> &[Doubt] {
+        self.0.get(&broker).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns why a broker should not lead, if there is a reason.
+    pub(crate) fn against_leading(&self, broker: BrokerId) -> Option<Doubt> {
+        self.of(broker).iter().copied().find(|doubt| doubt.bars_leaders())
+    }
+
+    /// Returns why a broker should neither lead nor get replicas, however much a plan frees on its disks.
+    pub(crate) fn against_using(&self, broker: BrokerId) -> Option<Doubt> {
+        self.of(broker).iter().copied().find(|doubt| doubt.bars_leaders() && doubt.bars_replicas())
+    }
+
+    /// Returns the brokers that have one doubt, sorted.
+    pub(crate) fn brokers_with(&self, doubt: Doubt) -> Vec<BrokerId> {
+        self.0.iter().filter(|(_, doubts)| doubts.contains(&doubt)).map(|(id, _)| *id).collect()
+    }
+
+    /// Returns the labels of all brokers that have any, sorted by id.
+    pub(crate) fn labels(&self) -> Vec<DoubtfulBroker> {
+        let row = |(broker, doubts): (&BrokerId, &Vec<Doubt>)| DoubtfulBroker {
+            broker: *broker,
+            reasons: doubts.iter().map(|doubt| doubt.label()).collect(),
+        };
+        self.0.iter().map(row).collect()
+    }
+}
+
+/// Returns the brokers whose log directories have all failed.
+fn without_directory(sizes: &Sizes) -> BTreeSet<BrokerId> {
+    let mut ids: BTreeSet<BrokerId> = sizes.failed.iter().map(|dir| dir.broker).collect();
+    for dir in &sizes.dirs {
+        if ids.contains(&dir.broker)
+            && !sizes.failed.iter().any(|it| it.broker == dir.broker && it.log_dir == dir.log_dir)
+        {
+            ids.remove(&dir.broker);
+        }
+    }
+    ids
+}
+
+/// Returns the brokers that should be in the ISR of some partition, and are in none.
+pub(crate) fn never_in_sync(current: &ClusterState) -> BTreeSet<BrokerId> {
+    let partitions = current.topics.iter().flat_map(|topic| &topic.partitions);
+    let online = partitions.clone().filter(|now| now.leader != Leader::None);
+    let mut ids = BTreeSet::new();
+    for now in partitions {
+        // The last replica of an offline partition stays in its ISR.
+        if now.leader == Leader::None {
+            ids.extend(&now.replicas);
+        } else {
+            ids.extend(now.lagging());
+        }
+    }
+    if !ids.is_empty() {
+        for id in online.flat_map(|now| now.isr.iter().flatten()) {
+            ids.remove(id);
+        }
+    }
+    ids
+}
