@@ -1,5 +1,6 @@
 """Builds that stop an application altogether, and what other operators see of a hand-back."""
 
+import json
 from contextlib import ExitStack
 from itertools import pairwise
 
@@ -53,6 +54,21 @@ def test_another_operator_does_not_let_a_suspect_lead(shell):
     assert (suspects(), gets_leaders()) == ([4], False)
     shell(f"podstripe deploy {at} --cancel")
     assert suspects() == []
+
+
+def test_enforce_moves_nothing_onto_a_suspect_until_the_deployment_is_undone(shell):
+    shell.create_striped("orders", 20)
+    at, build = "--bootstrap-server $KAFKA", Build("", "", {"log.retention.hours": "24"})
+    shell(f"podstripe publish {at} {RULE} --yes")
+    deploy(shell, build, QUICK, 130, interrupts=is_handed_back)
+    shell(f"kafka-topics.sh {at} --create --topic billing --replica-assignment {','.join(['1:2:3'] * 10)}")
+    enforce = f"podstripe enforce {at} --once --yes --max-disk-percent 100"
+    event = json.loads(shell(enforce, status=1).splitlines()[-1])
+    assert event["status"] == "waiting" and "broker 4 (suspect)" in event["message"]
+    assert shell.replica_lists()["billing", 9] == [1, 2, 3]
+    deploy(shell, build, "--cancel", 0)
+    assert '"compliant"' in shell(enforce)
+    assert sorted(shell.replica_lists()["billing", 9]) == [4, 5, 6]
 
 
 @pytest.mark.slow
