@@ -91,7 +91,7 @@ def run_service(box):
 
 
 def test_the_guide(tmp_path):
-    placement = {}
+    placement, first_pod, exclusion = {}, set(), {}
 
     def remember(box):
         placement.update(replicas(box))
@@ -107,6 +107,16 @@ def test_the_guide(tmp_path):
     def edit_interval(box):
         file = box.work / "podstripe.toml"
         file.write_text(file.read_text().replace("canary-interval = 10", "canary-interval = 5"))
+
+    def exclude_members(box):
+        # The first choice depends on the sandbox's placement, so it need not be the brokers that the page shows.
+        first_pod.update(canary_brokers(box))
+        exclusion["1,2,3"] = ",".join(map(str, sorted(first_pod)))
+
+    def check_rotated(box, _):
+        assert canary_brokers(box) == set(RACKS) - first_pod
+        assert set(published(box)["pods"]["canary"]) == canary_brokers(box)
+        assert_isolated(box, 5)
 
     def prepare_withdrawal(box):
         box.cluster.run("podstripe publish --bootstrap-server $KAFKA --demoted 6 --yes")
@@ -134,7 +144,7 @@ def test_the_guide(tmp_path):
         assert rows == [("production", "5", "0"), ("production", "10", "0")]
 
     steps = {
-        "recommend": Step(after=lambda box, _: remember(box)),
+        "recommend --write": Step(after=lambda box, _: remember(box)),
         "--save plan.json": Step(before=check_published, after=check_moved),
         "--once": Step(
             before=lambda box: create_in_canary_pod(box, "scheduled"),
@@ -142,6 +152,7 @@ def test_the_guide(tmp_path):
             after=lambda box, _: assert_isolated(box, 10),
         ),
         "change.json": Step(before=edit_interval, after=lambda box, _: assert_isolated(box, 5)),
+        "rotate.json": Step(before=exclude_members, changes=exclusion, after=check_rotated),
         "--withdraw": Step(before=prepare_withdrawal, after=check_withdrawn),
         "rebalance": Step(after=check_rebalanced),
         "fleet": Step(after=check_table),
