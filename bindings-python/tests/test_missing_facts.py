@@ -63,6 +63,15 @@ def test_a_rule_that_is_not_published_yet_is_a_warning_because_apply_rejects_the
     assert "RULE_CONFLICT" not in codes(published.isolate())
 
 
+def test_an_unpublished_rule_sets_the_exit_code_only_on_request(tmp_path):
+    snapshot = load(cluster_of(RACKS, TOPICS), rule_log({}, PODS)).to_json()
+    what_if, plan = ("--snapshot", "-", "--canary-name", "canary", "--canary-interval", 3), tmp_path / "plan.json"
+    for job in (("isolate", "--save", plan), ("validate", plan)):
+        ended = podstripe(*job, *what_if, stdin=snapshot)
+        assert ended.code == 0 and "RULE_CONFLICT" in ended.out and "until you run podstripe publish" in ended.out
+        assert podstripe(*job, *what_if, "--fail-on", "warning", stdin=snapshot).code == 1
+
+
 EXPORTS = [
     lambda it: it.to_reassignment_json(),
     lambda it: it.to_client_call("kafka-python", "alter_partition_reassignments"),

@@ -21,7 +21,7 @@ from ..._clients import EXPORT_WARNING
 from ..errors import FOUND, exit_code, only_one_of
 from ..io.files import check_standard_input
 from ..io.output import check_outputs, choose_colours, written_to
-from ..io.settings import config_file
+from ..io.settings import config_file, is_typed
 from ..layout.page import BLANK, Page, Tone, open_page, say, write_bytes, write_piece
 from ..layout.progress import working
 from ..layout.remarks import write_warnings
@@ -182,6 +182,9 @@ def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> i
     if is_kept or is_unsaved or result.failed:
         return FOUND
     accepted = [*result.accepted, *[UNKNOWN_POD] * run.ignores_unknown_pod]
+    # Planning for a rule before it is published is an ordinary job, so that warning counts only on request.
+    if not is_typed("--fail-on") and any(it.code == "RULE_CONFLICT" for it in _causes(result.answer)):
+        accepted.append("RULE_CONFLICT")
     return exit_code(result.answer, fail_on, found=result.found, accepted=accepted)
 
 

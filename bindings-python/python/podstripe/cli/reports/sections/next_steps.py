@@ -94,6 +94,12 @@ def rejection(page: Page, for_apply: Validation | None, shown: Sequence[Cause]) 
     errors = [it for it in for_apply.causes if it.severity == "error"]
     if not errors:
         return []
+    if [it.code for it in errors] == ["RULE_CONFLICT"]:
+        return next_step(
+            page,
+            "apply would reject this plan until you run podstripe publish with the same settings. "
+            "To keep the published rule, remove your settings and plan again",
+        )
     codes: dict[str, str] = {it.code: it.code for it in shown}
     # The plan's own limit is the whole disk, or one that the user chose.
     can_consent = "DISK_FULL" not in codes and all(it.code in CONSENT for it in errors)
