@@ -36,7 +36,7 @@ const REWORDED = [
   [/reaches (.+) %\)\. (\d+) stay untouched/, "affects $1%). $2 are unaffected"],
   [" broken, of ", " down, out of "],
   // A link stores no plan, and the planner now also evens out the leaders of the partitions that it moves.
-  ["5 preferred leaders", "7 preferred leaders"],
+  ["5 preferred leaders", "6 preferred leaders"],
 ];
 const FIGURES = [
   [/copied (\d+) replicas of \d+ partitions, (\d\.\d)\d MB/, "copies $1 replicas, $2 MB"],
