@@ -73,9 +73,9 @@ def replicas(shell: Shell) -> set[tuple[int, int]]:
 
 def test_a_replica_moves_between_the_directories_of_a_broker(shell: Shell) -> None:
     create_events(shell)
-    # Broker 1 has two directories, with one of its two replicas each.
-    source, target = (shell.directory("events", partition, 1) for partition in (0, 1))
-    assert source != target
+    # Broker 1 has two directories. Which one has the replica depends on the topics of earlier tests.
+    source = shell.directory("events", 0, 1)
+    (target,) = set(map(str, shell.cluster.log_dirs(1))) - {source}
     row = {"topic": "events", "partition": 0, "replicas": [1, 2, 3], "log_dirs": [target, "any", "any"]}
     (shell.folder / "plan.json").write_text(json.dumps({"version": 1, "partitions": [row]}))
     impact = shell.json(f"podstripe impact plan.json {INPUTS}")
