@@ -13,6 +13,8 @@ from guide import Step
 from production.certificates import PASSWORD, write_stores
 from servers import free_port
 
+from podstripe.cli.io.settings import SETTINGS as SETTING_NAMES
+
 pytestmark = pytest.mark.slow
 PAGE = "docs/connect.md"
 SECURE = "localhost:9093"
@@ -81,7 +83,7 @@ def the_settings_apply(box, printed):
         assert re.search(rf"--{key} .* podstripe\.toml", printed), key
     (table,) = re.findall(r"^\| Keys \|.*\n(?:\|.*\n)+", (ROOT / PAGE).read_text(encoding="utf-8"), re.M)
     keys = set(re.findall(r"`([a-z-]+)`", table)) - {"true", "false"}
-    assert keys == set(re.findall(r"^  --(\S+)", printed, re.M))
+    assert keys == set(SETTING_NAMES)
     snapshot = json.loads(box.cluster.run("podstripe snapshot", folder=box.work))
     assert len(snapshot["brokers"]) == len(RACKS) and snapshot["groups"] and not snapshot.get("unknown")
 
