@@ -87,6 +87,12 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
             assert from_texts["notChecked"].pop()["what"] == "disk capacity"
             assert from_texts["notChecked"].pop()["what"] == "the controller quorum"
             assert from_texts["fullestDisk"] is None and read_itself["fullestDisk"]["percentNumber"] > 0
+            # This cluster has a single controller.
+            for name in ("findings", "causes"):
+                (quorum,) = (it for it in read_itself[name] if it["code"] == "QUORUM_AT_RISK")
+                assert quorum["message"].startswith(f"if controller {CONTROLLER} fails")
+                read_itself[name].remove(quorum)
+            read_itself["counts"]["info"] -= 1
             by_sizes = ["overview", "fullestDisk", "busiestLeader", "disks"]
             if read_itself["fullestDisk"]["percentNumber"] >= 90:
                 by_sizes += ["counts", "findings", "causes"]

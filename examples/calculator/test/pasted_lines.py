@@ -41,8 +41,10 @@ def lines_of(text: str) -> dict[str, Any]:
         )
         said["checked"].append(found("The pasted plan", validation))
     if topics:
+        # A snapshot also has facts that its topics lack, such as the quorum.
+        current = text if document.format == "snapshot" else topics
         said["checked"].append(
-            found("The topics", podstripe.audit(brokers, topics, min_insync_replicas=MIN_ISR, **RULE))
+            found("The topics", podstripe.audit(brokers, current, min_insync_replicas=MIN_ISR, **RULE))
         )
         said["anew"] = proposal(brokers, topics)
     return said
