@@ -156,7 +156,8 @@ def test_apply_rejects_a_throttle_that_writes_use_up(shell, busy_move):
 def test_followers_that_are_in_sync_use_the_throttle_too(shell, busy_move):
     # This is far above the write rate, but below that of two followers and the new replica together.
     low = f"--throttle {RATE * 5 // 2}"
-    (finding,) = last_step(shell, f"{low} --measure-writes 10s", status=1)["findings"]
+    findings = last_step(shell, f"{low} --measure-writes 10s", status=1)["findings"]
+    (finding,) = (it for it in findings if it["severity"] != "info")
     assert finding["message"].endswith("steady-0; a throttle of 2MB is enough")
     assert "producers write faster" in last_step(shell, f"{low} --max-wait 60s", status=1)["message"]
     assert last_step(shell, "--throttle 2MB --measure-writes 10s", status=0)["status"] == "done"
