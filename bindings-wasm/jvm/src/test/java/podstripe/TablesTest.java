@@ -105,7 +105,10 @@ class TablesTest {
       if (topics != null && !topics.isEmpty() && topics.get(0).partitions().get(0).leader() != null) {
         Audit expected = Requests.PODSTRIPE.audit(new AuditRequest(brokers, text));
         Audit ofTopics = Requests.PODSTRIPE.audit(new AuditRequest(brokers, topics));
-        assertEquals(expected.findings(), ofTopics.findings(), file.toString());
+        // A snapshot also has the quorum, which is not among its topics.
+        var withoutQuorum =
+            expected.findings().stream().filter(it -> it.code() != FindingCode.QUORUM_AT_RISK).toList();
+        assertEquals(withoutQuorum, ofTopics.findings(), file.toString());
         assertEquals(expected.health(), ofTopics.health(), file.toString());
         audited++;
       }
