@@ -73,6 +73,10 @@ fn severity(it: &Value) -> usize {
     ["info", "warning", "error"].iter().position(|word| it["severity"] == *word).unwrap()
 }
 
+fn preferred_leaders(cluster: &Cluster) -> Value {
+    cluster.topics.iter().flat_map(|topic| &topic.partitions).map(|it| it.replicas[0]).collect()
+}
+
 /// Returns the cluster after a remedy, and checks that the plan can run.
 fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
     let mut options = remedy.clone();
@@ -100,7 +104,7 @@ fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
 #[test]
 fn every_remedy_works_when_it_is_followed() {
     let (mut followed, mut withdrawn) = (BTreeSet::new(), 0);
-    for seed in (0..20).chain((20..480).step_by(quick_or_long(29, 1))) {
+    for seed in (0..20).chain((20..480).step_by(quick_or_long(29, 1))).chain([378]) {
         let dice = &mut Dice::new(seed);
         let (mut cluster, mut options) =
             (Cluster::new(dice, [6, 6, 9][seed as usize / 20 % 3], 14), json!({}));
@@ -122,10 +126,13 @@ fn every_remedy_works_when_it_is_followed() {
                 withdrawn += u32::from(is_withdrawn);
                 continue;
             }
-            let after =
-                call("audit", &follow(&cluster, &cause["remedy"], &options["canary"]).snapshot(), &options);
+            let remedied = follow(&cluster, &cause["remedy"], &options["canary"]);
+            let after = call("audit", &remedied.snapshot(), &options);
+            // More replicas make uneven leaders fixable, and only then does the audit warn of them.
+            let keeps_leaders = preferred_leaders(&remedied) == preferred_leaders(&cluster);
             let worse = |audit: &Value| {
-                items(&audit["findings"]).iter().filter(|it| severity(it) > severity(cause)).count()
+                let findings = items(&audit["findings"]).iter().filter(|it| severity(it) > severity(cause));
+                findings.filter(|it| !(keeps_leaders && it["code"] == "LEADER_SKEW")).count()
             };
             let is_cleared = items(&after["causes"]).iter().all(|it| it["code"] != cause["code"]);
             assert!(is_cleared || cause["remedyProven"] == false, "seed {seed}: {cause}");
