@@ -197,6 +197,52 @@ def test_the_topic_records_brokers_without_a_rule():
     assert 1 not in receivers(cluster.drain([4]))
 
 
+def published(cluster, **states):
+    """Returns the cluster after `publish` has recorded these states."""
+    step = publish_step(load(cluster, **states).to_json())
+    records = [{"offset": at, "key": it.key, "value": it.value} for at, it in enumerate(step.records)]
+    created = cluster.after(cluster.place([Topic("__podstripe_rule", 1, 3)], seed=1))
+    return load(created, {"records": records, "end": len(records)})
+
+
+def with_idle_broker():
+    """Returns a cluster in which broker 10 has no replica, and would get none."""
+    parts = json.loads(snapshot(brokers_in(RACKS + "a"), {"t": [([1, 2, 3], GB)]}))
+    del parts["settings"]
+    return load(parts | {"quorum": {"voters": [1000, 1001, 1002]}})
+
+
+@pytest.mark.parametrize(
+    ("before", "job", "broker", "headline", "afterwards"),
+    [
+        ({"retiring": [1]}, "fill", 1, "fill broker 1", "broker 1 is back in service"),
+        ({"demoted": [1]}, "fill", 1, "fill broker 1", "broker 1 is back in service"),
+        ({"demoted": [9]}, "drain", 10, "drain broker 10", "broker 10 is retiring"),
+        ({"demoted": [9]}, "balance_leaders", 10, "demote broker 10", "broker 10 is demoted"),
+    ],
+)
+def test_a_plan_that_only_changes_a_mark_leads_to_apply(tmp_path, before, job, broker, headline, afterwards):
+    cluster = published(with_idle_broker(), **before)
+    planned = getattr(cluster, job)([broker])
+    assert not planned.moves
+    assert planned.overview.headline == f"plan to {headline}: no partition changes"
+    assert [(it.label, it.text) for it in planned.overview.lines] == [("afterwards", afterwards)]
+    step = apply_step(cluster.to_json(), 0, plan=planned, first=True)
+    assert step.status == "confirm" and afterwards in step.message
+
+    path = tmp_path / "cluster.json"
+    words = (job.replace("_", "-"), "--snapshot", path, "--broker-list", broker)
+    path.write_text(cluster.to_json())
+    ended = podstripe(*words)
+    assert ended.code == 0 and "podstripe apply plan.json" in ended.out
+    path.write_text(cluster.after(planned).to_json())
+    assert podstripe(*words).out == "nothing to change\n"
+
+
+def test_draining_an_empty_broker_changes_nothing_without_the_rule_topic():
+    assert with_idle_broker().drain([10]).overview.headline == "nothing to change"
+
+
 def test_validate_tells_what_apply_would_refuse():
     cluster = cluster_of(RACKS, TOPICS)
     for replicas, status in (([4, 2, 3], "confirm"), ([1, 2], "rejected"), ([1, 2, 99], "rejected")):

@@ -10,6 +10,7 @@ use super::{
 use crate::{
     analysis::{Doubt, Doubts, FindingCode, Judge, Overview, OverviewLine, PlanEffect, Problems, Severity},
     error::{count_of, joined, named},
+    placement::RULE_TOPIC,
     state::missing,
 };
 
@@ -27,7 +28,13 @@ impl Reassigned {
         let writes = input.sizes.rates.as_deref().map(OverviewLine::write_rates);
         let mut lines = Vec::new();
         if self.plan.entries.is_empty() {
-            parts.push(self.why_empty());
+            if let Some(reason) = self.why_no_plan() {
+                parts.push(reason);
+            } else {
+                let marks = self.new_marks(judge, input);
+                parts.push(self.why_empty(input, marks.is_some()));
+                lines.extend(marks);
+            }
             lines.extend(self.doubtful(doubts));
             lines.extend(writes);
             parts.extend(problems.count().or_else(|| OverviewLine::attention(&lines)));
@@ -81,17 +88,17 @@ impl Reassigned {
         (!parts.is_empty()).then(|| OverviewLine::new("avoids", text))
     }
 
+    /// Returns the line for a plan that moves nothing, but still has to be applied to change the state of its brokers.
+    fn new_marks(&self, judge: &Judge<'_>, input: &PlanInput<'_>) -> Option<OverviewLine> {
+        let goal = self.goal.as_ref()?;
+        // Without the rule topic, `apply` has no place for a new mark.
+        let has_rule_topic = input.current.topics.iter().any(|topic| topic.name == RULE_TOPIC);
+        let adds_mark = has_rule_topic && judge.marks().after(goal) != *judge.marks();
+        (adds_mark || !goal.restores.is_empty()).then(|| OverviewLine::new("afterwards", goal.marks_text()))
+    }
+
     fn changes(&self, input: &PlanInput<'_>) -> Vec<String> {
-        let job = match input.goal {
-            _ if input.rebalances => "rebalance".into(),
-            Goal::Isolate => "isolate".into(),
-            Goal::Drain(brokers) => format!("drain {}", named(brokers)),
-            Goal::Fill(brokers) => format!("fill {}", named(brokers)),
-            Goal::Fix => "fix the replicas".into(),
-            Goal::ReplicationFactor(factor) => format!("change the replication factor to {factor}"),
-            Goal::BalanceLeaders if input.demote.is_empty() => "balance the leaders".into(),
-            Goal::BalanceLeaders => format!("demote {}", named(input.demote)),
-        };
+        let job = job_text(input);
         let count = self.plan.entries.len();
         let change = if count == 1 { "changes" } else { "change" };
         let mut parts = Vec::from([format!("plan to {job}: {} {change}", count_of("partition", count))]);
@@ -104,7 +111,8 @@ impl Reassigned {
         parts
     }
 
-    fn why_empty(&self) -> String {
+    /// Returns what keeps an empty plan from its goal, if anything does.
+    fn why_no_plan(&self) -> Option<String> {
         use FindingCode as Code;
         /// The reasons for which a planner skips a partition.
         const SKIPPED: [FindingCode; 10] = [
@@ -121,19 +129,41 @@ impl Reassigned {
         ];
         let unreachable: u64 = self.unreachable.iter().map(|it| it.partitions).sum();
         if unreachable > 0 {
-            format!("no plan: {} cannot reach the goal", count_of("partition", unreachable))
+            Some(format!("no plan: {} cannot reach the goal", count_of("partition", unreachable)))
         } else if self.remaining > 0 {
-            "no plan: the limits allow no change".into()
+            Some("no plan: the limits allow no change".into())
         } else if self.findings.iter().any(|it| it.code == Code::DrainIncomplete) {
-            "no plan: the remaining replicas cannot move now".into()
+            Some("no plan: the remaining replicas cannot move now".into())
         } else if self.findings.iter().any(|it| it.severity > Severity::Info && SKIPPED.contains(&it.code)) {
-            "no plan: the partitions that should change are skipped".into()
+            Some("no plan: the partitions that should change are skipped".into())
+        } else {
+            None
+        }
+    }
+
+    fn why_empty(&self, input: &PlanInput<'_>, changes_marks: bool) -> String {
+        let kept = self.findings.iter().find(|it| it.code == FindingCode::UnavailableBrokerKept);
+        if changes_marks {
+            format!("plan to {}: no partition changes", job_text(input))
         } else if self.obstacle.is_some() {
             "nothing to change in the partitions that are not skipped".into()
-        } else if let Some(kept) = self.findings.iter().find(|it| it.code == Code::UnavailableBrokerKept) {
+        } else if let Some(kept) = kept {
             format!("nothing to change, but the replicas on {} stay unavailable", named(&kept.brokers))
         } else {
             "nothing to change".into()
         }
+    }
+}
+
+fn job_text(input: &PlanInput<'_>) -> String {
+    match input.goal {
+        _ if input.rebalances => "rebalance".into(),
+        Goal::Isolate => "isolate".into(),
+        Goal::Drain(brokers) => format!("drain {}", named(brokers)),
+        Goal::Fill(brokers) => format!("fill {}", named(brokers)),
+        Goal::Fix => "fix the replicas".into(),
+        Goal::ReplicationFactor(factor) => format!("change the replication factor to {factor}"),
+        Goal::BalanceLeaders if input.demote.is_empty() => "balance the leaders".into(),
+        Goal::BalanceLeaders => format!("demote {}", named(input.demote)),
     }
 }

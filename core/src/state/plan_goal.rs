@@ -1,9 +1,13 @@
 //! The goal that a plan states.
 
-use alloc::vec::Vec;
+use alloc::{format, string::String, vec::Vec};
 use serde::{Deserialize, Serialize};
 
-use crate::cluster::BrokerId;
+use super::missing;
+use crate::{
+    cluster::BrokerId,
+    error::{are, named},
+};
 
 /// What a plan was asked to do. No check warns about that, and `after` and `apply` remember it.
 ///
@@ -67,5 +71,20 @@ impl PlanGoal {
     /// Returns the brokers that are demoted afterwards.
     pub(crate) fn leaves_demoted(&self) -> &[BrokerId] {
         if self.some_topics { &[] } else { &self.demotes }
+    }
+
+    /// Describes the state of its brokers afterwards, such as "broker 3 is retiring".
+    pub(crate) fn marks_text(&self) -> String {
+        let mut parts = Vec::new();
+        for (ids, state) in [
+            (self.retires(), "retiring"),
+            (self.leaves_demoted(), "demoted"),
+            (&missing(&self.restores, &self.demotes), "back in service"),
+        ] {
+            if !ids.is_empty() {
+                parts.push(format!("{} {} {state}", named(ids), are(ids.len())));
+            }
+        }
+        parts.join(" and ")
     }
 }

@@ -6,7 +6,7 @@ use super::{
     adopt::adopt,
     create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
-    goal::{recorded_text, records, with_follow_up},
+    goal::{records, with_follow_up},
     handovers,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
     leftovers::leftovers,
@@ -231,7 +231,7 @@ fn without_moves(
     } else if !records.is_empty() && observed.topics.contains_key(RULE_TOPIC) {
         let message = format!(
             "record in topic {RULE_TOPIC} that {}; no partition has to change",
-            recorded_text(&run.goal)
+            run.goal.marks_text()
         );
         ApplyStep { records, ..ApplyStep::new(StepStatus::Confirm, message) }
     } else if !run.rates.is_empty() {

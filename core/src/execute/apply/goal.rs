@@ -8,7 +8,7 @@ use crate::{
     cluster::BrokerId,
     error::{are, named},
     execute::{RuleRecord, StepStatus, mark_records, observed::Observed},
-    state::{CORDONED_LOG_DIRS, Marks, PlanGoal, broker_list_text, ids_where, missing, takes_replicas},
+    state::{CORDONED_LOG_DIRS, Marks, PlanGoal, broker_list_text, ids_where, takes_replicas},
 };
 
 /// The first release in which log directories can be cordoned (KIP-1066).
@@ -18,21 +18,6 @@ const CORDONS: KafkaVersion = KafkaVersion::new(4, 3);
 pub(super) fn records(observed: &Observed<'_>, goal: &PlanGoal) -> Vec<RuleRecord> {
     let Some(published) = &observed.snapshot.settings.published else { return Vec::new() };
     mark_records(published, &published.marks().after(goal))
-}
-
-/// Says what the records of a goal state, such as "broker 3 is retiring".
-pub(super) fn recorded_text(goal: &PlanGoal) -> String {
-    let mut parts = Vec::new();
-    for (ids, state) in [
-        (goal.retires(), "retiring"),
-        (goal.leaves_demoted(), "demoted"),
-        (&missing(&goal.restores, &goal.demotes), "back in service"),
-    ] {
-        if !ids.is_empty() {
-            parts.push(format!("{} {} {state}", named(ids), are(ids.len())));
-        }
-    }
-    parts.join(" and ")
 }
 
 /// Adds what a finished run has left to do.

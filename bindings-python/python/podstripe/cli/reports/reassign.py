@@ -17,6 +17,8 @@ from .sections.next_steps import apply_step, check_as_apply, kafka_recipe, next_
 from .sections.overview import facts, needs_attention, write_overview
 
 KAFKA_FILES = "get the files with --reassignment-json > reassign.json, and with --rollback-json > rollback.json"
+NEW_MARKS = "afterwards"
+"""The label of the line that an empty plan has if it retires, demotes or restores a broker."""
 
 
 def write_plan_report(
@@ -36,6 +38,9 @@ def write_plan_report(
         write_problems(page, planned, ())
         if is_withheld(planned):
             page.lines(next_step(page, "remove the obstacle, or pass --partial to plan the rest"))
+        elif any(line.label == NEW_MARKS for line in overview.lines):
+            end = rejection(page, check_as_apply(cluster, planned, max_disk_percent), planned.causes)
+            page.lines(end or apply_step(page, saved_as, server, has_risks=needs_attention(overview, planned.counts)))
         return
     more = facts(page, [it for it in costs.overview.lines if it.label not in {own.label for own in overview.lines}])
     if throttle is None and costs.moves.replica_adds:
