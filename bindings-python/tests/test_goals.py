@@ -18,9 +18,9 @@ ROWS = [[1 + 3 * (at % 3), 2 + 3 * (at // 3 % 3), 3 + 3 * (at // 9 % 3)] for at 
 TOPICS = {"t": [(row[turn:] + row[:turn], GB) for row in ROWS for turn in range(3)]}
 
 
-def stock(topics=TOPICS, **facts):
+def stock(topics=TOPICS, racks=RACKS, **facts):
     """Returns a cluster without podstripe's topic."""
-    parts = json.loads(snapshot(brokers_in(RACKS), topics))
+    parts = json.loads(snapshot(brokers_in(racks), topics))
     del parts["settings"]
     return load(parts | {"quorum": {"voters": [1000, 1001, 1002]}} | facts)
 
@@ -185,11 +185,15 @@ def test_apply_ends_by_saying_what_is_left_to_do(version, can_cordon):
     assert "GOAL_NOT_RECORDED" not in codes(apply_step(done, 0, plan=planned, first=True, retiring=[1]))
 
 
+def rule_log(step):
+    records = [{"offset": at, "key": it.key, "value": it.value} for at, it in enumerate(step.records)]
+    return {"records": records, "end": len(records)}
+
+
 def test_the_topic_records_brokers_without_a_rule():
     step = publish_step(load(stock(), retiring=[1], demoted=[2]).to_json())
     assert step.status == "confirm" and 1 not in step.creation.assignment[0]
-    records = [{"offset": at, "key": it.key, "value": it.value} for at, it in enumerate(step.records)]
-    log = {"records": records, "end": len(records)}
+    log = rule_log(step)
     assert log == json.loads((COMPAT / "rule-topic-1-brokers.json").read_text())
     cluster = load(stock(), log)
     published = cluster.summary.settings.published
@@ -200,16 +204,13 @@ def test_the_topic_records_brokers_without_a_rule():
 def published(cluster, **states):
     """Returns the cluster after `publish` has recorded these states."""
     step = publish_step(load(cluster, **states).to_json())
-    records = [{"offset": at, "key": it.key, "value": it.value} for at, it in enumerate(step.records)]
     created = cluster.after(cluster.place([Topic("__podstripe_rule", 1, 3)], seed=1))
-    return load(created, {"records": records, "end": len(records)})
+    return load(created, rule_log(step))
 
 
 def with_idle_broker():
     """Returns a cluster in which broker 10 has no replica, and would get none."""
-    parts = json.loads(snapshot(brokers_in(RACKS + "a"), {"t": [([1, 2, 3], GB)]}))
-    del parts["settings"]
-    return load(parts | {"quorum": {"voters": [1000, 1001, 1002]}})
+    return stock({"t": [([1, 2, 3], GB)]}, RACKS + "a")
 
 
 @pytest.mark.parametrize(

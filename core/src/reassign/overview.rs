@@ -30,10 +30,11 @@ impl Reassigned {
         if self.plan.entries.is_empty() {
             if let Some(reason) = self.why_no_plan() {
                 parts.push(reason);
+            } else if let Some(marks) = self.new_marks(judge, input) {
+                parts.push(format!("plan to {}: no partition changes", job_text(input)));
+                lines.push(marks);
             } else {
-                let marks = self.new_marks(judge, input);
-                parts.push(self.why_empty(input, marks.is_some()));
-                lines.extend(marks);
+                parts.push(self.why_empty());
             }
             lines.extend(self.doubtful(doubts));
             lines.extend(writes);
@@ -92,7 +93,7 @@ impl Reassigned {
     fn new_marks(&self, judge: &Judge<'_>, input: &PlanInput<'_>) -> Option<OverviewLine> {
         let goal = self.goal.as_ref()?;
         // Without the rule topic, `apply` has no place for a new mark.
-        let has_rule_topic = input.current.topics.iter().any(|topic| topic.name == RULE_TOPIC);
+        let has_rule_topic = input.current.topic(RULE_TOPIC).is_some();
         let adds_mark = has_rule_topic && judge.marks().after(goal) != *judge.marks();
         (adds_mark || !goal.restores.is_empty()).then(|| OverviewLine::new("afterwards", goal.marks_text()))
     }
@@ -141,11 +142,9 @@ impl Reassigned {
         }
     }
 
-    fn why_empty(&self, input: &PlanInput<'_>, changes_marks: bool) -> String {
+    fn why_empty(&self) -> String {
         let kept = self.findings.iter().find(|it| it.code == FindingCode::UnavailableBrokerKept);
-        if changes_marks {
-            format!("plan to {}: no partition changes", job_text(input))
-        } else if self.obstacle.is_some() {
+        if self.obstacle.is_some() {
             "nothing to change in the partitions that are not skipped".into()
         } else if let Some(kept) = kept {
             format!("nothing to change, but the replicas on {} stay unavailable", named(&kept.brokers))

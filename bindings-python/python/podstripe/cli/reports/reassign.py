@@ -8,7 +8,7 @@ from ... import BalanceStep, Cluster, Impact, Reassigned
 from ..layout.byte_counts import size_cell, size_heading
 from ..layout.grid import Column, write_table
 from ..layout.listing import numbers
-from ..layout.page import Page, Span
+from ..layout.page import Line, Page, Span
 from ..layout.summary import Fact, write_title
 from .impact import write_exposure
 from .sections.broker_table import write_brokers
@@ -33,25 +33,29 @@ def write_plan_report(
 ) -> None:
     """Writes the report. An empty plan has no costs. `saved_as` is the file of --save."""
     overview = planned.overview
+
+    def last_step(measured_throttle: int | None = None) -> list[Line]:
+        """Returns why `apply` would reject the plan, or else how to execute it."""
+        for_apply = check_as_apply(cluster, planned, max_disk_percent)
+        has_risks = needs_attention(overview, planned.counts)
+        return rejection(page, for_apply, planned.causes) or apply_step(
+            page, saved_as, server, has_risks=has_risks, measured_throttle=measured_throttle
+        )
+
     if costs is None:
         write_overview(page, overview, planned.counts)
         write_problems(page, planned, ())
         if is_withheld(planned):
             page.lines(next_step(page, "remove the obstacle, or pass --partial to plan the rest"))
         elif any(line.label == NEW_MARKS for line in overview.lines):
-            end = rejection(page, check_as_apply(cluster, planned, max_disk_percent), planned.causes)
-            page.lines(end or apply_step(page, saved_as, server, has_risks=needs_attention(overview, planned.counts)))
+            page.lines(last_step())
         return
     more = facts(page, [it for it in costs.overview.lines if it.label not in {own.label for own in overview.lines}])
     if throttle is None and costs.moves.replica_adds:
         more.append(Fact("throttle", "none, so clients may slow down; --throttle 50MB allows each broker 50 MB/s"))
     write_overview(page, overview, planned.counts, more)
     write_problems(page, planned, list(dict.fromkeys([*planned.not_checked, *costs.not_checked])))
-    for_apply = check_as_apply(cluster, planned, max_disk_percent)
-    has_risks = needs_attention(overview, planned.counts)
-    end = rejection(page, for_apply, planned.causes) or apply_step(
-        page, saved_as, server, has_risks=has_risks, measured_throttle=_measured_throttle(costs, throttle)
-    )
+    end = last_step(_measured_throttle(costs, throttle))
     write_brokers(page, cluster, planned.brokers, planned.disks, lines_below=len(end))
     if not page.is_brief:
         _write_progress(page, planned.progress)
