@@ -8,6 +8,7 @@ from test_balance import GB
 from test_cli import podstripe
 from test_doubtful_brokers import doubting
 from test_fair_shares import codes
+from test_health import placed_by_kafka
 from test_write_rates import MB
 
 from podstripe import Canary, Topic, apply_step, load
@@ -44,6 +45,29 @@ def test_a_dead_broker_of_a_small_pod_names_the_rack_that_needs_another(topics):
     obstacle = "pod canary has 2 brokers that can take replicas, RF 3; add 1 broker in rack b"
     assert fenced.remedy is None and fenced.message.endswith(f"drain cannot help now: {obstacle}")
     assert cluster.drain(2).findings[0].message.endswith(obstacle)
+
+
+@pytest.mark.parametrize(
+    ("use", "disk_codes"), [(0.48, set()), (0.5, {"DISK_NEARLY_FULL"}), (0.54, {"DISK_NEARLY_FULL", "DISK_PEAK"})]
+)
+def test_a_peak_does_not_hide_an_end_state_that_apply_rejects(use, disk_codes):
+    cluster = load(json.loads(placed_by_kafka((2, 2, 2), use=use).snapshot()) | {"quorum": {"voters": [100, 101, 102]}})
+    found = cluster.recommend()
+    adopted = cluster.adopt(found.choices[0])
+    planned = adopted.isolate()
+    assert {code for code in codes(planned) if code.startswith("DISK_")} == disk_codes
+    is_accepted = not adopted.validate(planned, for_apply=True).counts["error"]
+    assert is_accepted == (not disk_codes)
+    assert (found.verdict == "fine") == is_accepted
+    assert (cause(adopted.audit(), "ISOLATION_BROKEN").remedy is not None) == is_accepted
+
+
+@pytest.mark.parametrize("topics", [8, 900], ids=["planned", "sampled"])
+@pytest.mark.parametrize(("retiring", "loses_rack"), [([3], False), ([3, 6], True)])
+def test_the_advice_to_finish_a_drain_names_the_rack_that_it_loses(topics, retiring, loses_rack):
+    cluster = load(cluster_of("abcabc", stock("abcabc", [12] * topics, size=MB)), retiring=retiring)
+    message = cause(cluster.audit(), "DRAIN_INCOMPLETE").message
+    assert message.endswith("a drain loses a rack, unless you first add a broker in rack c") == loses_rack
 
 
 def test_a_misplaced_topic_does_not_keep_a_full_disk_from_its_rebalance():

@@ -229,9 +229,10 @@ impl Ledger {
     }
 
     /// Returns the findings for brokers that received data. A peak over the limit is an error in an ordered plan, and
-    /// otherwise a warning, because batches may avoid it.
+    /// otherwise a warning, because batches may avoid it. Batches do not change the end state, so that warning never
+    /// replaces one about the end state.
     pub(crate) fn findings(&self, is_ordered: bool) -> Vec<Finding> {
-        let finding = |(id, account): (&BrokerId, &Account)| {
+        let finding = |id: &BrokerId, account: &Account, peak: i128| {
             let volumes = account.volumes.filter(|_| account.largest_received > 0)?;
             let over = |bytes: i128, percent: u32| {
                 let excess = bytes + volumes.other - volumes.total * i128::from(percent) / 100;
@@ -241,7 +242,6 @@ impl Ledger {
                     format!("{used}% of its disk, {}{exact} over the {percent}% limit", size_text(excess))
                 })
             };
-            let peak = account.peak;
             let (allowed, largest) = (self.allowed_percent(), account.largest_received);
             let (code, severity, text) = if let Some(over) = over(account.now, allowed) {
                 (FindingCode::DiskFull, Severity::Error, format!("would use {over}"))
@@ -286,13 +286,20 @@ impl Ledger {
                 Finding::new(code, severity, format!("broker {id} {text}. {fix}")).with_brokers([*id].into()),
             )
         };
-        let most_severe = |(id, account): (&BrokerId, &Account)| {
-            let of_volume =
-                self.directories.finding(*id, self.allowed_percent(), self.preferred_percent(), is_ordered);
+        let (allowed, preferred) = (self.allowed_percent(), self.preferred_percent());
+        let mut findings = Vec::new();
+        for (id, account) in &self.accounts {
+            let of_volume = self.directories.finding(*id, allowed, preferred, is_ordered);
             // Among equals the last one wins, which is that of the whole broker.
-            of_volume.into_iter().chain(finding((id, account))).max_by_key(|finding| finding.severity)
-        };
-        self.accounts.iter().filter_map(most_severe).collect()
+            let candidates = of_volume.into_iter().chain(finding(id, account, account.peak));
+            let Some(most_severe) = candidates.max_by_key(|finding| finding.severity) else { continue };
+            if most_severe.code == FindingCode::DiskPeak {
+                let of_volume = || self.directories.finding(*id, allowed, preferred, true);
+                findings.extend(finding(id, account, account.now).or_else(of_volume));
+            }
+            findings.push(most_severe);
+        }
+        findings
     }
 
     /// Returns one row per broker, sorted by id.

@@ -189,7 +189,10 @@ impl ClusterModel<'_> {
             let otherwise = || format!("it would cause a worse problem: {}", worse.message);
             return Err(Obstacle(planned.obstacle.unwrap_or_else(otherwise)));
         }
-        let narrows = |it: &Finding| it.code == FindingCode::RacksNarrow && it.severity > Severity::Info;
+        let narrows = |it: &Finding| {
+            matches!(it.code, FindingCode::RacksNarrow | FindingCode::RedundancyReduced)
+                && it.severity > Severity::Info
+        };
         if remedy.call == "drain" && planned.findings.iter().any(narrows) {
             let places = self.cluster.judged(|judge| {
                 Ok(remedy.broker_ids.iter().map(|id| judge.place_of(*id)).collect::<BTreeSet<_>>())
