@@ -9,6 +9,7 @@
  * | check a cluster | {@link Cluster.audit}, {@link Cluster.blastRadius} |
  * | plan moves | {@link Cluster.isolate}, {@link Cluster.drain}, {@link Cluster.rebalance} |
  * | review a plan | {@link Cluster.validate}, {@link Cluster.after} |
+ * | ask "what if" | {@link Cluster.addBrokers}, {@link Cluster.takeDown} |
  * | export a result | {@link toReassignmentJson}, {@link toClientCall} |
  *
  * @packageDocumentation
@@ -91,6 +92,7 @@ import type {
   Merged,
   Metadata,
   ParsedLogDirs,
+  PartitionRow,
   PlacedTopic,
   Placement,
   PlacementWarning,
@@ -103,6 +105,7 @@ import type {
   Reassigned,
   Recommendation,
   RecommendedChoice,
+  ReplicaRow,
   Results,
   Rollout,
   Snapshot,
@@ -338,6 +341,16 @@ export type OptionsOf<Request> = Omit<Request, "brokers" | "current" | "logDirs"
  */
 export type PlanInput = string | PlanLike | PlacementLike | { plan: PlanLike } | { proposed: PlacementLike | PlanLike };
 
+/** What the brokers of {@link Cluster.addBrokers} have, unless they state their own. */
+export interface NewBrokerOptions {
+  /** Their rack. By default, each joins the rack where its pod has the fewest brokers. */
+  rack?: string | null | undefined;
+  /** Their pod. Defaults to the pod without a rule. */
+  pod?: string | null | undefined;
+  /** The disk size of each, such as `"4TB"`. Defaults to the mean of the known ones. */
+  diskBytes?: number | bigint | string | null | undefined;
+}
+
 /**
  * A cluster that has been parsed. It never changes, and needs no freeing.
  *
@@ -358,6 +371,10 @@ export interface Cluster {
   readonly brokers: ClusterSummary["brokers"];
   /** The topics with their partitions, or `null` if no input lists them. */
   readonly topics: readonly TopicState[] | null;
+  /** A row for each partition, built on first use. It is `null` if no input lists the topics. */
+  readonly partitions: readonly PartitionRow[] | null;
+  /** A row for each replica, built on first use. It is `null` if no input lists the topics. */
+  readonly replicas: readonly ReplicaRow[] | null;
   /** The isolation rules. A canary rule is one with an interval. */
   readonly rules: readonly IsolationRule[];
   /** Notes about the inputs. */
@@ -368,6 +385,16 @@ export interface Cluster {
   toJson(options?: { redact?: boolean | null } | null): string;
   /** Returns the cluster with the pods, rule and exemptions of a choice of `recommend`. No replica moves. */
   adopt(choice: RecommendedChoice): Cluster;
+  /**
+   * Returns the cluster with more brokers, whose disks are empty. No replica moves: `fill` plans that.
+   * @param brokers The number of new brokers, which get the next free ids. Or else a list of ids or brokers.
+   */
+  addBrokers(brokers: number | Exclude<BrokersLike, string | Cluster>, options?: NewBrokerOptions | null): Cluster;
+  /**
+   * Returns the cluster as it is once some brokers, a rack or a pod have failed, and Kafka has elected leaders. The
+   * brokers are fenced, leave every ISR that has another member, and report no sizes.
+   */
+  takeDown(which: BrokerIds | { brokerIds: Exclude<BrokerIds, number> } | { rack: string } | { pod: string }): Cluster;
   /** Places topics under the cluster's rules. */
   place(topics: NewTopics | TopicWithDefaults, options?: Short<Omit<OptionsOf<PlaceRequest>, "topics">>): Placement;
   place(topics: NewTopics, options?: Omit<OptionsOf<PlaceRequest>, "topics">): Placement;

@@ -739,6 +739,62 @@ export interface DoubtfulBroker {
   /** The reasons, as labels for people, such as `suspect` or `too full`. */
   reasons: string[];
 }
+/** One partition of a cluster. */
+export interface PartitionRow {
+  /** The topic. */
+  topic: string;
+  /** The partition id. */
+  partition: number;
+  /** The current leader, or `null` if there is none or it is unknown. */
+  leader: number | null;
+  /** The replicas, preferred leader first. Includes both old and new replicas during a reassignment. */
+  replicas: number[];
+  /** The in-sync replicas, or `null` if unknown. */
+  isr: number[] | null;
+  /** The rack of each replica, with `null` where it has none or it is unknown. */
+  racks: (string | null)[];
+  /** The pod of each replica, with `null` where it has none. */
+  pods: (string | null)[];
+  /** The pod that a rule confines the partition to, or `null` if there is no single one. */
+  confinedTo: string | null;
+  /** The size of one complete replica in bytes, or `null` if unknown. */
+  bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
+  /** The bytes per second that are written to the partition, or `null` if that was not measured. */
+  writeRate: string | null;
+  /** `writeRate` as a number, or `null` beyond 2^53 - 1. */
+  writeRateNumber: SafeInteger;
+}
+/** One replica of a cluster. */
+export interface ReplicaRow {
+  /** The topic. */
+  topic: string;
+  /** The partition id. */
+  partition: number;
+  /** The broker. */
+  broker: number;
+  /** The broker's rack, or `null` if it has none or it is unknown. */
+  rack: string | null;
+  /** The broker's pod, or `null` if it has none. */
+  pod: string | null;
+  /** Whether the replica is the current leader, or `null` if the leader is unknown. */
+  isLeader: boolean | null;
+  /** Whether the replica is the preferred leader. */
+  isPreferred: boolean;
+  /** Whether the replica is in the ISR, or `null` if the ISR is unknown. */
+  inSync: boolean | null;
+  /** The size of the replica in bytes, or `null` if unknown. */
+  bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
+  /** The bytes per second that are written to its partition, or `null` if that was not measured. */
+  writeRate: string | null;
+  /** `writeRate` as a number, or `null` beyond 2^53 - 1. */
+  writeRateNumber: SafeInteger;
+  /** The log directory, or `null` if unknown. */
+  logDir: string | null;
+}
 /** The result of `place`. */
 export interface Placement {
   /** The random seed. The same request and seed give the same placement. */
@@ -1294,6 +1350,8 @@ export interface Reassigned {
   goal?: PlanGoal;
   /** What the plan changes, costs and risks, in words. */
   overview: Overview;
+  /** The brokers of `brokers` with their racks and pods, and their load after the plan. */
+  load: BrokerLoad[];
 }
 /** The number of findings of each severity. */
 export interface Counts {

@@ -1,7 +1,8 @@
 // @ts-check
 // Loaded clusters, which need no freeing.
-import { argumentsText, decoded } from "./arguments.js";
+import { argumentsText } from "./arguments.js";
 import { loadRequest, methodRequest, resultOf } from "./cluster-calls.js";
+import { DERIVATIONS, LISTS } from "./derivations.js";
 import { CLUSTER } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { Models, dueForSnapshot } from "./models.js";
@@ -44,7 +45,7 @@ export function withClusters(api, reserve) {
   /** @type {<Result>(run: (engine: Engine) => Result) => Result} */
   const inEngine = (run) => api.enter(() => [], null, run);
 
-  /** @type {WeakMap<object, { source: Source, summary?: any, topics?: any }>} */
+  /** @type {WeakMap<object, { source: Source, summary?: any, lists?: Record<string, unknown> }>} */
   const states = new WeakMap();
 
   /**
@@ -86,7 +87,7 @@ export function withClusters(api, reserve) {
    * @param {unknown} argument
    */
   function derived(cluster, name, argument) {
-    const creation = callOf(name, decoded(argument), stateOf(cluster).source);
+    const creation = callOf(name, argument, stateOf(cluster).source);
     for (const source of dueForSnapshot(creation)) source.call = loadCall(call(cluster, "toExactJson"));
     return new Cluster(creation);
   }
@@ -109,26 +110,12 @@ export function withClusters(api, reserve) {
       return this.summary.brokers;
     }
 
-    get topics() {
-      return (stateOf(this).topics ??= JSON.parse(call(this, "topics")));
-    }
-
     get rules() {
       return this.summary.settings?.rules ?? [];
     }
 
     get notes() {
       return this.summary.notes;
-    }
-
-    /** @param {unknown} choice */
-    adopt(choice) {
-      return derived(this, "adopt", choice);
-    }
-
-    /** @param {unknown} plan */
-    after(plan) {
-      return derived(this, "after", plan);
     }
 
     /** @param {{ redact?: boolean }} [options] */
@@ -144,20 +131,40 @@ export function withClusters(api, reserve) {
     [INSPECT]() {
       return describeCluster(this.summary);
     }
+  }
 
-    static {
-      for (const name of Object.keys(METHODS)) {
-        /**
-         * @this {Cluster}
-         * @param {unknown[]} values
-         */
-        const method = function (...values) {
-          const request = methodRequest(name, values);
-          return resultOf(name, request, call(this, name, request));
-        };
-        Object.defineProperty(this.prototype, name, { value: method, writable: true, configurable: true });
-      }
-    }
+  /**
+   * @param {string} name
+   * @param {(cluster: Cluster, values: unknown[]) => unknown} run
+   */
+  function define(name, run) {
+    /**
+     * @this {Cluster}
+     * @param {unknown[]} values
+     */
+    const value = function (...values) {
+      return run(this, values);
+    };
+    Object.defineProperty(Cluster.prototype, name, { value, writable: true, configurable: true });
+  }
+
+  for (const name of Object.keys(METHODS)) {
+    define(name, (cluster, values) => {
+      const request = methodRequest(name, values);
+      return resultOf(name, request, call(cluster, name, request));
+    });
+  }
+  for (const [name, argumentOf] of Object.entries(DERIVATIONS)) {
+    define(name, (cluster, values) => derived(cluster, name, argumentOf(...values)));
+  }
+  for (const name of LISTS) {
+    Object.defineProperty(Cluster.prototype, name, {
+      configurable: true,
+      get() {
+        const lists = (stateOf(this).lists ??= {});
+        return (lists[name] ??= JSON.parse(call(this, name)));
+      },
+    });
   }
 
   /** @param {unknown[]} values */

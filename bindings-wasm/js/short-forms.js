@@ -10,7 +10,7 @@ const fieldOf = (object, key) => (isMap(object) ? object.get(key) : object?.[key
 const hasText = (value, key) => typeof fieldOf(value, key) === "string";
 
 /** @type {Record<string, (value: unknown) => boolean>} */
-const IS_ITEM = {
+export const IS_ITEM = {
   id: (value) => typeof value === "number" || typeof value === "bigint",
   name: (value) => typeof value === "string",
   // A decoded topics file may have a name too.
@@ -20,7 +20,7 @@ const IS_ITEM = {
 };
 
 /** @type {(value: unknown) => boolean} Returns whether an argument is an object that is no list or set. */
-const isOptions = (value) =>
+export const isOptions = (value) =>
   typeof value === "object" && value !== null && (isMap(value) || !(Symbol.iterator in value));
 
 /**

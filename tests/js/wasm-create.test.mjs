@@ -115,6 +115,8 @@ test("other input and other calls name the full entry", () => {
     () => cluster.drain([1]),
     () => cluster.audit(),
     () => cluster.adopt({}),
+    () => cluster.addBrokers(1),
+    () => cluster.replicas,
   ]) {
     assert.throws(call, (error) => error instanceof full.PlacementError && FULL_ENTRY.test(error.message), `${call}`);
   }

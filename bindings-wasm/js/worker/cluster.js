@@ -1,8 +1,9 @@
 // @ts-check
 // Clusters that stay in the worker. Each object keeps its inputs, and sends them again if the worker evicted the cluster or
 // was replaced.
-import { argumentsText, decoded } from "../arguments.js";
+import { argumentsText } from "../arguments.js";
 import { loadRequest, methodRequest, resultOf } from "../cluster-calls.js";
+import { DERIVATIONS, LISTS } from "../derivations.js";
 import { CLUSTER } from "../fields.js";
 import { METHODS } from "../methods.js";
 import { dueForSnapshot } from "../models.js";
@@ -44,8 +45,6 @@ export function clustersOf(post) {
   /** @type {number[]} The clusters that the worker can free. They are sent with the next call. */
   const collected = [];
   const registry = new FinalizationRegistry((/** @type {number} */ id) => collected.push(id));
-  /** @type {WeakMap<Source, unknown>} */
-  const topics = new WeakMap();
 
   /**
    * @param {Call} call
@@ -85,16 +84,6 @@ export function clustersOf(post) {
       Object.assign(this, { [CLUSTER]: () => source });
     }
 
-    get topics() {
-      const source = sourceOf(this);
-      if (!topics.has(source)) {
-        const list = send(callOf("topics", null, source)).then(JSON.parse);
-        topics.set(source, list);
-        list.catch(() => topics.delete(source));
-      }
-      return topics.get(source);
-    }
-
     [INSPECT]() {
       return describeCluster(this.summary);
     }
@@ -128,8 +117,24 @@ export function clustersOf(post) {
       return resultOf(name, request, await send(callOf(name, request, source), signal));
     });
   }
-  for (const name of ["adopt", "after"]) {
-    define(name, (source, signal, argument) => created(callOf(name, decoded(argument), source), signal));
+  for (const [name, argumentOf] of Object.entries(DERIVATIONS)) {
+    define(name, (source, signal, ...values) => created(callOf(name, argumentOf(...values), source), signal));
+  }
+  for (const name of LISTS) {
+    /** @type {WeakMap<Source, unknown>} */
+    const lists = new WeakMap();
+    Object.defineProperty(Cluster.prototype, name, {
+      configurable: true,
+      get() {
+        const source = sourceOf(this);
+        if (!lists.has(source)) {
+          const list = send(callOf(name, null, source)).then(JSON.parse);
+          lists.set(source, list);
+          list.catch(() => lists.delete(source));
+        }
+        return lists.get(source);
+      },
+    });
   }
   define("toJson", (source, signal, options) => send(callOf("toJson", options?.redact, source), signal));
 

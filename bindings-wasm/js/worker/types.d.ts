@@ -31,12 +31,17 @@ type PromisedOverloads<F> = F extends {
   : never;
 
 type Summary = "summary" | "brokers" | "rules" | "notes";
-type Methods = { [Name in keyof Omit<sync.Cluster, Summary | "topics">]: PromisedOverloads<sync.Cluster[Name]> };
+type Lists = "topics" | "partitions" | "replicas";
+type Methods = { [Name in keyof Omit<sync.Cluster, Summary | Lists>]: PromisedOverloads<sync.Cluster[Name]> };
 
 /** A cluster that stays in the worker. It needs no freeing. */
 export interface Cluster extends Pick<sync.Cluster, Summary>, Methods {
   /** The topics, which are copied from the worker on first use. */
   readonly topics: Promise<sync.Cluster["topics"]>;
+  /** The table of partitions, which is copied from the worker on first use. */
+  readonly partitions: Promise<sync.Cluster["partitions"]>;
+  /** The table of replicas, which is copied from the worker on first use. */
+  readonly replicas: Promise<sync.Cluster["replicas"]>;
 }
 
 type Placed = Exclude<sync.PlanInput, string>;

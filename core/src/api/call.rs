@@ -14,7 +14,7 @@ use super::{
     execute::{apply, create, publish},
     hashes::cluster as hashes,
     impact::report::{self, GivenPlan},
-    model::{cluster::ClusterModel, options::Options},
+    model::{cluster::ClusterModel, new_brokers::NewBrokers, options::Options},
     placement::generate,
     plan_checks::validate,
     reassign::{
@@ -102,6 +102,7 @@ macro_rules! calls {
                 generator.subschema_for::<T>()
             }
             generator.subschema_for::<(ErrorCode, SnapshotData<'_>, WritableFormat, load::ClusterSummary)>();
+            generator.subschema_for::<(api::PartitionRow<'_>, api::ReplicaRow<'_>)>();
             alloc::vec![$(($name, of(generator, |$it| Ok($result)))),+]
         }
     };
@@ -192,7 +193,8 @@ pub fn call_with<R: Receive>(name: &str, arguments: &[Value], receiver: R) -> Re
 
 impl ClusterModel<'_> {
     /// Like [`call`], with this cluster's facts as the defaults of the request. A call that takes no cluster ignores
-    /// them. It also knows `addPartitions`, `summary`, `topics`, `toExactJson`, and `toJson` with the argument `redact`.
+    /// them. It also knows `addPartitions`, `summary`, `topics`, `partitions`, `replicas`, `toExactJson`, and `toJson`
+    /// with the argument `redact`.
     ///
     /// # Errors
     /// Returns the errors of [`call`].
@@ -213,6 +215,8 @@ impl ClusterModel<'_> {
         match (name, arguments) {
             ("summary", _) => Ok(receiver.data(self.summary())),
             ("topics", _) => Ok(receiver.text(self.topics().map(|state| &state.topics).to_json())),
+            ("partitions", _) => Ok(receiver.text(self.partition_table().to_json())),
+            ("replicas", _) => Ok(receiver.text(self.replica_table().to_json())),
             ("addPartitions", [request, ..]) => Ok(receiver.data(self.place_value(name, request)?)),
             ("toExactJson", _) => Ok(receiver.text(self.to_exact_json())),
             ("toJson", _) => {
@@ -222,12 +226,18 @@ impl ClusterModel<'_> {
         }
     }
 
-    /// Runs [`adopt`](Self::adopt) or else [`after`](Self::after) by name, on plain data.
+    /// Runs [`adopt`](Self::adopt), [`addBrokers`](Self::add_brokers), [`takeDown`](Self::take_down) or else
+    /// [`after`](Self::after) by name, on plain data.
     ///
     /// # Errors
     /// Returns their errors, or a format error.
     pub fn derive(&self, name: &str, argument: &Value) -> Result<ClusterModel<'static>, Error> {
-        if name == "adopt" { self.adopt_value(argument) } else { self.after_value(argument) }
+        match name {
+            "adopt" => self.adopt_value(argument),
+            "addBrokers" => self.add_brokers(&NewBrokers::from_value(argument)?),
+            "takeDown" => self.take_down_value(argument),
+            _ => self.after_value(argument),
+        }
     }
 
     fn dispatch<R: Receive>(&self, name: &str, values: &[Value], receiver: R) -> Result<R::Received, Error> {

@@ -127,7 +127,11 @@ pub use hashes::single::{GroupHashRequest, HashAnswer, TopicHashRequest, group_h
 pub use impact::copy_time::{CopyTimeRequest, copy_time};
 pub use impact::follower_start::{FollowerStartRequest, follower_start};
 pub use impact::request::{ImpactRequest, impact};
-pub use model::{cluster::ClusterModel, load::ClusterSummary};
+pub use model::{
+    cluster::ClusterModel,
+    load::ClusterSummary,
+    tables::{PartitionRow, ReplicaRow},
+};
 pub use placement::existing::place_input;
 pub use placement::export::{client_call, plan_json, reassignment_json, replica_assignment};
 pub use placement::flat::{FlatPlacement, FlatTopic, place_flat};

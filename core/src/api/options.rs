@@ -4,6 +4,7 @@ pub use super::{
     audit::{current::AuditOptions, preflight::PreflightOptions},
     blast_radius::{compare::CompareOptions, request::BlastRadiusOptions, rollout::RolloutOptions},
     impact::report::ImpactOptions,
+    model::new_brokers::NewBrokers,
     placement::{generate::GenerateOptions, place_options::PlaceOptions},
     plan_checks::validate::ValidateOptions,
     reassign::{batches::BatchesOptions, planners::PlanOptions},

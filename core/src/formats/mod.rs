@@ -113,7 +113,7 @@ pub use rpk_cluster_info::parse_rpk_cluster_info;
 pub use settings_file::SettingsFile;
 pub use text::Format;
 pub(crate) use text::properties::{BROKER_POD, CANARY_INTERVAL, CANARY_POD, NODE_ID, escaped, trimmed};
-pub(crate) use text::{has_keys, own_json, refused};
+pub(crate) use text::{has_keys, own_json, refused, state_notes};
 pub use topic_files::parse_topics_files;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use topic_files::topic_documents;

@@ -5,9 +5,10 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerChange, BrokerDisk, Cause, Counts, DiffSummary, Finding, NotChecked, Overview, Verdict,
+        BrokerChange, BrokerDisk, BrokerLoad, Cause, Counts, DiffSummary, Finding, Judge, NotChecked,
+        Overview, Verdict,
     },
-    cluster::BrokerId,
+    cluster::{Broker, BrokerId},
     state::{PlacementDetails, Plan, PlanGoal},
     value::{Decimal, Note},
 };
@@ -80,6 +81,8 @@ pub struct Reassigned {
     pub goal: Option<PlanGoal>,
     /// What the plan changes, costs and risks, in words.
     pub overview: Overview,
+    /// The brokers of `brokers` with their racks and pods, and their load after the plan.
+    pub load: Vec<BrokerLoad>,
     /// The first reason for which partitions miss the goal, for an audit that tries the plan.
     #[serde(skip)]
     pub(crate) obstacle: Option<String>,
@@ -90,6 +93,17 @@ impl Reassigned {
     #[must_use]
     pub fn details(&self) -> PlacementDetails {
         self.goal.clone().unwrap_or_default().into()
+    }
+
+    /// Derives `load` from `brokers`.
+    pub(crate) fn add_load(&mut self, judge: &Judge<'_>) {
+        for change in &self.brokers {
+            let mut load =
+                BrokerLoad::new(judge.broker(change.broker).unwrap_or(&Broker::new(change.broker)));
+            load.preferred_leaders = change.preferred_leaders_after;
+            load.replicas = change.replicas_after;
+            self.load.push(load);
+        }
     }
 
     /// Returns the empty brokers that get replicas.

@@ -50,6 +50,7 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     MoveProgress: bytesLeft;
     OverviewLine: bytes;
     PartitionMove: bytes;
+    PartitionRow: bytes writeRate;
     PlacedTopic: partitionBytes;
     PlanTime: seconds pacedSeconds sufficientThrottle;
     PodDisk: bytes capacity % percent;
@@ -58,6 +59,7 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     Radius: bytesHosted bytesLed bytesTotal;
     RecommendedChoice: bytesMoved % podLoadPercent peakLoadPercent;
     ReplicaCopy: bytesFullLocal bytesLastTiered;
+    ReplicaRow: bytes writeRate;
     ReplicaSize: size;
     SetRadius: bytesHosted bytesLed bytesTotal;
     Share: % percent;

@@ -8,8 +8,11 @@
 mod build;
 pub(super) mod cluster;
 pub(super) mod load;
+pub(super) mod new_brokers;
 pub(super) mod options;
 mod projection;
 pub(super) mod read;
 mod saved;
+mod stopped_brokers;
+pub(super) mod tables;
 pub(super) mod unknowns;

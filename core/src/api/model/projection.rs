@@ -12,26 +12,24 @@ use alloc::{
 use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
     analysis::{
-        FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, implied_goal, located, sizes_after,
+        FindingCode, Proposal, Severity, Topics, default_min_isr, implied_goal, located, sizes_after,
     },
     api::request::{
         inputs::{details_of_input, plan_or_nothing},
         result_texts::{decoded_object, decoded_result},
     },
-    cluster::{Broker, BrokerId, Cluster},
+    cluster::BrokerId,
     error::Error,
     formats::{Half, check_rows, read_labels, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
     state::{
-        ClusterState, Coverage, DiskCapacity, Leader, MIN_ISR, NO_SIZES, Part, PartitionState,
-        PlacementDetails, Plan, Snapshot, TopicState, Unknown, ids_where, missing,
+        ClusterState, Coverage, Leader, MIN_ISR, NO_SIZES, Part, PartitionState, PlacementDetails, Plan,
+        Snapshot, TopicState, Unknown, ids_where, missing,
     },
     value::{Note, NoteCode, Top, Value},
 };
 
-/// The log directory of a broker that does not exist yet.
-const NEW_DIRECTORY: &str = "/data";
 /// The errors for which Kafka's controller refuses a creation.
 const REFUSALS: [FindingCode; 5] = [
     FindingCode::CreationRejected,
@@ -199,31 +197,6 @@ impl ClusterModel<'_> {
         model.other_notes.retain(|note| note.code != NoteCode::RuleReplaced);
         let model = model.changed(|facts| facts.replace_pods("choice", &read_labels("pods", pods)?.0))?;
         Ok(model.with_rules(IsolationRules::new(vec![rule])?))
-    }
-
-    /// Returns the cluster with more brokers. Each has an empty disk like the mean of the others.
-    pub(crate) fn with_empty_brokers(&self, brokers: Vec<Broker>) -> Result<ClusterModel<'_>, Error> {
-        let mut model = self.with_topics(self.topics().map(Cow::Borrowed));
-        if let Some(sizes) = self.read_sizes().filter(|sizes| !sizes.brokers.is_empty()) {
-            let ledger = Ledger::new(&ClusterState::default(), sizes, &self.disk_limits(None));
-            let known = || {
-                sizes.brokers.iter().filter_map(|id| ledger.holding(*id)).filter(|it| it.capacity.is_some())
-            };
-            let mean = |bytes: i128| u64::try_from(bytes.checked_div(known().count() as i128)?).ok();
-            let total = mean(known().filter_map(|it| it.capacity).sum());
-            let other_files = mean(known().map(|it| it.other_files).sum()).unwrap_or(0);
-            let mut sizes = sizes.clone();
-            for broker in &brokers {
-                sizes.add_empty_broker(broker.id, NEW_DIRECTORY);
-                let disk = total.map(|total| {
-                    DiskCapacity::new(broker.id, NEW_DIRECTORY, total, total.saturating_sub(other_files))
-                });
-                Arc::make_mut(&mut model.details).disks.extend(disk);
-            }
-            model.sizes = Some(Arc::new(sizes));
-        }
-        model.cluster.cluster = Cluster::new([self.brokers().to_vec(), brokers].concat())?;
-        Ok(model)
     }
 
     /// Returns the cluster with the log directory of each replica, if a plan names any.

@@ -320,6 +320,7 @@ impl ClusterModel<'_> {
             let is_isolating = task.goal == Goal::Isolate && !planned.plan.entries.is_empty();
             let risks = if is_isolating { self.pod_risks(judge)? } else { Vec::new() };
             planned.summarize(judge, &input, &self.doubts(judge, task.max_disk_percent), risks);
+            planned.add_load(judge);
             Ok(planned)
         })
     }

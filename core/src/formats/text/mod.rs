@@ -55,5 +55,6 @@ pub(super) use other_kind::{
 pub(super) use other_tools::{is_node_pool_heading, is_yaml};
 pub(super) use outputs::{Output, is_prompt, outputs};
 pub(super) use pasted::as_printed;
-pub(super) use state_notes::{kcat_notes, live_brokers_note, state_notes};
+pub(crate) use state_notes::state_notes;
+pub(super) use state_notes::{kcat_notes, live_brokers_note};
 pub(super) use topic_lines::Topics;
