@@ -4,6 +4,7 @@
 
 mod answer;
 mod call;
+mod columns;
 mod convert;
 mod deprecated;
 mod errors;

@@ -1,9 +1,12 @@
 //! A loaded cluster. `podstripe.Cluster` wraps it.
 
 use podstripe::api::ClusterModel;
-use pyo3::prelude::*;
+use pyo3::{prelude::*, types::PyDict};
 
-use crate::{answer::object_of, call::call_on, convert::value_of, errors::guarded, placement::Placement};
+use crate::{
+    answer::object_of, call::call_on, columns::columns_of, convert::value_of, errors::guarded,
+    placement::Placement,
+};
 
 /// A cluster that has been parsed. It never changes, so threads may share it.
 #[pyclass(frozen, module = "podstripe._native")]
@@ -30,7 +33,7 @@ impl Model {
         call_on(py, Some(&self.0), name, &arguments)
     }
 
-    /// Returns the cluster that `after` or `adopt` derives.
+    /// Returns the cluster that a call such as `after` derives.
     fn derive(&self, py: Python<'_>, name: &str, argument: &Bound<'_, PyAny>) -> PyResult<Self> {
         let argument = value_of(argument)?;
         guarded(py, move || self.0.derive(name, &argument)).map(Self)
@@ -71,5 +74,15 @@ impl Model {
     /// Returns the topics, or `None` if no input lists them.
     fn topics<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         object_of(py, || self.0.topics().map(|state| &state.topics))
+    }
+
+    /// Returns the columns of the table of partitions, or `None` if no input lists the topics.
+    fn partitions<'py>(&self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyDict>>> {
+        columns_of(py, || self.0.partition_table())
+    }
+
+    /// Returns the columns of the table of replicas, or `None` if no input lists the topics.
+    fn replicas<'py>(&self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyDict>>> {
+        columns_of(py, || self.0.replica_table())
     }
 }

@@ -3,6 +3,7 @@
 import gc
 import gzip
 import json
+import re
 import weakref
 from concurrent.futures import ThreadPoolExecutor
 
@@ -217,8 +218,8 @@ def test_results_print_on_a_screen_and_as_tables():
     ):
         assert len(repr(result)) < 1500
     assert "moves=<2500 rows>" in repr(cluster.isolate(canary=rule))
-    page = cluster.audit(canary=rule)._repr_html_()
-    assert "<caption>findings: 10 of " in page
+    page = cluster.audit(canary=rule).findings._repr_html_()
+    assert re.search(r"findings: [\d,]+ rows", page)
     assert "&lt;b&gt;" in page
     assert "<b>" not in page
 

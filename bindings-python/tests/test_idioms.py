@@ -34,20 +34,6 @@ def test_in_finds_nothing_that_is_not_a_key() -> None:
     assert Broker(1, "a") != Broker(1, "b") and len({Broker(1, "a"), Broker(1, "a")}) == 1
 
 
-def test_rows_are_plain_tuples() -> None:
-    # Serializers such as orjson reject a subclass.
-    plan, placed = CLUSTER.drain([1]), place([Broker(1)], Topic("t", 1, 1))
-    lists = (
-        CLUSTER.brokers,
-        CLUSTER.topics[0].partitions,
-        plan.moves,
-        CLUSTER.audit().load,
-        placed.warnings,
-        placed.load,
-    )
-    assert all(rows and type(rows) is tuple for rows in lists)
-
-
 def test_rows_that_were_pickled_as_a_subclass_become_plain() -> None:
     assert type(rows := pickle.loads(b"cpodstripe._keyed\nKeyed\n((I1\nI2\nttR.")) is tuple and rows == (1, 2)
 
@@ -68,11 +54,11 @@ def test_a_placement_prints_its_verdict() -> None:
 def test_a_notebook_shows_the_first_partitions_and_keeps_text() -> None:
     pod = "<b>$x$&"
     placed = place([*BROKERS, Broker(4, "a", pod)], Topic("t", 500, 2, 7), rules=Rule(pod, 5), seed=1)
-    rows = [["t", str(7 + at), str(ids)] for at, ids in enumerate(placed.topics["t"].replicas[:10])]
-    for shown in (placed.topics["t"], placed):
-        page = ElementTree.fromstring(shown._repr_html_())
-        caption, _, *body = page[-1]
-        assert caption.text == "partitions: 10 of 500" and [[cell.text for cell in row] for row in body] == rows
+    rows = [[str(7 + at), f"{ids[0]}, {ids[1]}"] for at, ids in enumerate(placed.topics["t"].replicas)]
+    page = ElementTree.fromstring(placed.topics["t"]._repr_html_())
+    assert "t: 500 rows" in page.itertext()
+    assert [[cell.text for cell in row] for row in page.find(".//tbody")] == [*rows[:5], ["…", "…"], *rows[-5:]]
+    page = ElementTree.fromstring(placed._repr_html_())
     assert pod in "".join(page.itertext()) and page.find(".//b") is None and "mathjax_ignore" in page.get("class")
 
 

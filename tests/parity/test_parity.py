@@ -167,5 +167,5 @@ def test_every_report_and_planner_is_covered():
     methods = {name for name, _ in inspect.getmembers(podstripe.Cluster, inspect.isfunction) if name[0] != "_"}
     # No function takes the same pieces as the first four.
     others = {"add_partitions", "adopt", "after", "diff", "generate_text", "save_plan", "to_json"}
-    others |= {"create_step", "publish_step"}
+    others |= {"add_brokers", "create_step", "publish_step", "take_down"}
     assert methods - set(map(snake, CALLS)) == others

@@ -55,6 +55,7 @@ MAPPED = {
 }
 BASES = {
     "Generated": "_WithProposed",
+    "Overview": "_Text",
     "Plan": "_PlanExports",
     "Remedy": "_SnakeCaseCall",
     "SetRadius": "Radius",
@@ -72,15 +73,16 @@ OTHER_NAMES = {
     "_place": ["place_json", "place_request"],
     "_records": ["records"],
     "_results.explanation": ["FailedTopic"],
+    "_table": ["LargeTable", "Table"],
     "_types": ["UNKNOWN", "Counts"],
 }
 # ruff removes the imports that a module does not use.
 IMPORTS = """from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any, Literal
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
-from .._mixins import WithPlan, _Fraction, _PlanExports, _SnakeCaseCall, _WithProposed
+from .._mixins import WithPlan, _Fraction, _PlanExports, _SnakeCaseCall, _Text, _WithProposed
 from .._pickles import with_added_fields
 from .._types import UNKNOWN, Broker, Counts, Exemptions, Group, Rule, Unknown
 """
@@ -110,7 +112,7 @@ def homes_of(core: Core) -> dict[str, str]:
     """Assigns each type to the module of the only result that uses it, or to `common`."""
     # `Placement` is a native class, which uses some of the generated ones.
     roots = [name for name in dict.fromkeys(map(target, core.calls.values())) if name not in ("", "Placement")]
-    roots.append("ClusterSummary")
+    roots += ["ClusterSummary", "PartitionRow", "ReplicaRow"]
     users = defaultdict(list, {name: ["common"] for name in OF_PLACEMENT})
     for root in roots:
         for name in core.reachable(root):
@@ -159,7 +161,9 @@ def _class(core: Core, name: str) -> str:
             # An added field must not make its class unhashable, or shift the arguments of a subclass.
             options = ", hash=False" * kind.startswith(("dict", "Counts")) + ", kw_only=True" * (name in BASES.values())
             default = f"field(default=NOT_SET{options})" if options else "NOT_SET"
-        if default == "UNKNOWN":
+        if default == "()" and kind.startswith("Rows["):
+            default = "NO_ROWS"
+        elif default == "UNKNOWN":
             kind = kind.replace("None", "Unknown | None")
         elif default == "None" and not kind.endswith("None"):
             kind += " | None"
@@ -168,11 +172,11 @@ def _class(core: Core, name: str) -> str:
             fields.append((order.get(own, len(order) + bool(default) + is_number), line))
     body = "".join(line for _, line in sorted(fields, key=lambda each: each[0]))
     is_result = name in (*map(target, core.calls.values()), "ClusterSummary")
-    bases = ", ".join(filter(None, (BASES.get(name), "Answer" * is_result)))
+    bases = ", ".join(filter(None, (BASES.get(name), "Answer" if is_result else "Record")))
     decorators = "@with_added_fields\n" + "@with_rows\n" * (": Rows[" in body)
     first = re.match(r" *(\w*)", body)
-    decorators += "@with_key\n" * (not bases and first is not None and first[1] in KEYS)
-    decorators += f"@dataclass(frozen=True{', repr=False' if is_result else ', slots=True'})\n"
+    decorators += "@with_key\n" * (not is_result and name not in BASES and first is not None and first[1] in KEYS)
+    decorators += f"@dataclass(frozen=True, repr=False{'' if is_result else ', slots=True'})\n"
     return f"{decorators}class {name}({bases}):\n{_docstring(node, '    ')}\n{body}\n"
 
 

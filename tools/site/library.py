@@ -30,7 +30,7 @@ PARTS = {
 }
 # The names of the first part, whichever module they come from.
 MAIN_NAMES = (
-    *("load", "Cluster", "place", "records", "to_columns", "topics_in"),
+    *("load", "Cluster", "place", "records", "to_columns", "topics_in", "Table", "LargeTable"),
     *("Broker", "Topic", "Canary", "Exemptions", "Rule"),
     *("Placement", "Recommendation", "RecommendedChoice", "Audit", "BlastRadius", "Reassigned", "Validation"),
     *("Finding", "Note", "Share", "PlacementError"),
@@ -42,6 +42,7 @@ TASKS = {
     "check a cluster": ("audit", "blast_radius"),
     "plan moves": ("isolate", "drain", "rebalance"),
     "review a plan": ("validate", "after"),
+    'ask "what if"': ("add_brokers", "take_down"),
 }
 # The public modules beside the package itself.
 MODULES = {"fleet": "Fleets of clusters", "kafka": "Live clusters", "typing": "Input types"}

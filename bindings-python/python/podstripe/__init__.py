@@ -1,7 +1,8 @@
 """Kafka replica placement with broker pods and canary partitions (KIP-1095).
 
 Start with `load`. It parses a snapshot or the output of Kafka's tools, and
-returns a `Cluster`, whose methods are all that most programs need:
+returns a `Cluster`, whose methods are all that most programs need. See
+`help(podstripe.load)` and `help(podstripe.Cluster)`.
 
     cluster = podstripe.load(Path("cluster.json"))
 
@@ -11,13 +12,13 @@ returns a `Cluster`, whose methods are all that most programs need:
     plan moves      cluster.isolate(), cluster.drain(3), cluster.rebalance()
     review a plan   cluster.validate(plan), cluster.after(plan)
     export a plan   plan.to_reassignment_json()
-
-Next, read `help(podstripe.load)` and `help(podstripe.Cluster)`.
+    ask "what if"   cluster.add_brokers(3), cluster.take_down(rack="a")
+    query the data  cluster.replicas.to_pandas(), plan.moves.to_polars()
 
 The other names, by purpose:
 
     inputs             Broker, Topic, Canary, Rule, Exemptions, Group
-    data frames        to_columns, records
+    data frames        Table, LargeTable, to_columns, records
     files              parse, convert, merge, read_brokers, read_metadata, topics_in
     canary clients     partitioner, partition_for, key_growth, assign_partitions
     hashes and copies  topic_hash, group_hash, follower_start, copy_time

@@ -240,6 +240,7 @@ from ._results.key_partitions import KeyPartitions as KeyPartitions
 from ._results.lease_step import LeaseStep as LeaseStep
 from ._results.merged import Merged as Merged, MergedInput as MergedInput
 from ._results.metadata import Metadata as Metadata
+from ._results.partition_row import PartitionRow as PartitionRow
 from ._results.preflight import (
     Even as Even,
     FactorFit as FactorFit,
@@ -271,6 +272,7 @@ from ._results.recommendation import (
     Recommendation as Recommendation,
     RecommendedChoice as RecommendedChoice,
 )
+from ._results.replica_row import ReplicaRow as ReplicaRow
 from ._results.rollback import Rollback as Rollback
 from ._results.rollout import Rollout as Rollout, WaitingBroker as WaitingBroker
 from ._results.strays import (
@@ -281,6 +283,7 @@ from ._results.strays import (
 )
 from ._results.topic_hashes import GroupHash as GroupHash, TopicHash as TopicHash, TopicHashes as TopicHashes
 from ._results.validation import Validation as Validation
+from ._table import LargeTable as LargeTable, Table as Table
 from ._types import (
     UNKNOWN as UNKNOWN,
     Broker as Broker,

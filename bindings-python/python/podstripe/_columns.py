@@ -3,19 +3,28 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Sequence
-from dataclasses import fields, is_dataclass
-from types import UnionType
-from typing import Any, get_args, get_origin, get_type_hints
+from dataclasses import is_dataclass
+from typing import Any, get_type_hints
 
 from ._cluster import Cluster
 from ._errors import InvalidRequestError
+from ._frames import row_class_in
 from ._native import Placement
 from ._results.common import BrokerLoad, ExistingTopic, Finding, NotChecked, Note, PlacementWarning, TopicState
-from ._types import UNKNOWN, Broker, Rule
+from ._results.partition_row import PartitionRow
+from ._results.replica_row import ReplicaRow
+from ._table import LargeTable, Source, table_of
+from ._types import Broker, Rule
 
 ROW_CLASSES: dict[type, dict[str, type]] = {
-    Cluster: {"brokers": Broker, "topics": TopicState, "rules": Rule, "notes": Note},
+    Cluster: {
+        "brokers": Broker,
+        "topics": TopicState,
+        "rules": Rule,
+        "notes": Note,
+        "partitions": PartitionRow,
+        "replicas": ReplicaRow,
+    },
     Placement: {
         "findings": Finding,
         "not_checked": NotChecked,
@@ -47,36 +56,16 @@ def to_columns(result: object, table: str) -> dict[str, list[Any]]:
     rows = getattr(result, table)
     if rows is None:
         raise _invalid(table, f"{owner}.{table} is None")
-    return dict(_columns("", tables[table], rows))
+    if not isinstance(rows, LargeTable):
+        rows = table_of(rows, Source(type(result), table, tables[table]))
+    columns: dict[str, list[Any]] = rows.to_columns()
+    return columns
 
 
 def _tables(owner: type) -> dict[str, type]:
     """Returns the class of the rows in each field that lists some."""
     hints = get_type_hints(owner) if is_dataclass(owner) else {}
-    return {
-        name: row_class
-        for name, hint in hints.items()
-        for member in _members(hint)
-        if get_origin(member) is tuple and (row_class := _record_class(get_args(member)[0]))
-    }
-
-
-def _members(hint: Any) -> tuple[Any, ...]:
-    return get_args(hint) if isinstance(hint, UnionType) else (hint,)
-
-
-def _record_class(hint: Any) -> type | None:
-    return next((member for member in _members(hint) if isinstance(member, type) and is_dataclass(member)), None)
-
-
-def _columns(prefix: str, row_class: type, rows: Sequence[Any]) -> Iterator[tuple[str, list[Any]]]:
-    hints = get_type_hints(row_class)
-    for field in fields(row_class):
-        values = [None if row is None else getattr(row, field.name) for row in rows]
-        if nested := _record_class(hints[field.name]):
-            yield from _columns(f"{prefix}{field.name}_", nested, values)
-        else:
-            yield prefix + field.name, [None if value is UNKNOWN else value for value in values]
+    return {name: row_class for name, hint in hints.items() if (row_class := row_class_in(hint))}
 
 
 def _invalid(table: str, problem: str) -> InvalidRequestError:

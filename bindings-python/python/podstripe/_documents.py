@@ -30,8 +30,8 @@ def parse(
 
     `topics` selects topics; `internal_topics=False` excludes internal ones, such as `__consumer_offsets`.
 
-    >>> parse("0:1,1:2").replicas
-    ((0, 1), (1, 2))
+    >>> list(parse("0:1,1:2").replicas)
+    [(0, 1), (1, 2)]
     """
     answer: Document = _native.call("parse", dict(locals()))
     return answer

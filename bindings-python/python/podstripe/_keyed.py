@@ -1,7 +1,4 @@
-"""Finds a row of a result by its name, id or code.
-
-Lists of rows are plain tuples, because serializers such as orjson reject a subclass. So each row knows its key.
-"""
+"""Finds a row of a result by its name, id or code."""
 
 from __future__ import annotations
 
@@ -10,6 +7,8 @@ from dataclasses import fields
 from functools import cached_property
 from numbers import Integral
 from typing import Any, SupportsIndex, TypeVar, overload
+
+from ._table import Source, Table
 
 Row_co = TypeVar("Row_co", covariant=True)
 AnyClass = TypeVar("AnyClass", bound=type[Any])
@@ -29,8 +28,11 @@ def with_key(cls: AnyClass) -> AnyClass:
     return cls
 
 
-class Named(tuple[Row_co, ...]):
-    """Rows with unique names, by which they can also be looked up."""
+class Named(Table[Row_co]):
+    """A table whose rows have unique names, by which they can also be looked up."""
+
+    # An older pickle has none.
+    _source = Source(tuple, "topics")
 
     @cached_property
     def _by_name(self) -> dict[str, Row_co]:
@@ -43,8 +45,8 @@ class Named(tuple[Row_co, ...]):
     @overload
     def __getitem__(self, key: SupportsIndex | str, /) -> Row_co: ...
     @overload
-    def __getitem__(self, key: slice, /) -> tuple[Row_co, ...]: ...
-    def __getitem__(self, key: SupportsIndex | str | slice, /) -> Row_co | tuple[Row_co, ...]:
+    def __getitem__(self, key: slice, /) -> Table[Row_co]: ...
+    def __getitem__(self, key: SupportsIndex | str | slice, /) -> Row_co | Table[Row_co]:
         return self._by_name[key] if isinstance(key, str) else super().__getitem__(key)
 
     def __reduce__(self) -> tuple[Any, ...]:

@@ -20,6 +20,14 @@ class _Fraction:
         return self.part / self.whole if self.whole else nan
 
 
+class _Text:
+    __slots__ = ()
+    text: str
+
+    def __str__(self) -> str:
+        return self.text
+
+
 class _SnakeCaseCall:
     __slots__ = ()
     call: str

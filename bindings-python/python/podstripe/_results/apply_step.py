@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
@@ -55,11 +55,11 @@ class ApplyStep(Answer):
     """With the status `confirm`, the partitions that will be reassigned."""
     rollback: str | None = None
     """With the status `confirm`, the saved plan that undoes the run. Store it before the journal."""
-    creations: Rows[ClusterAction] = ()
+    creations: Rows[ClusterAction] = NO_ROWS
     """With the status `confirm`, the first action for each topic that is created or grows, for Kafka to validate."""
     next_topics: tuple[str, ...] = ()
     """If not empty, the next snapshot needs only these topics and those that are being reassigned."""
-    records: Rows[RuleRecord] = ()
+    records: Rows[RuleRecord] = NO_ROWS
     """With the status `confirm`, the records for the rule topic, if there is one. Write them before the first
     change."""
     skips_validation: bool | None = None
@@ -74,8 +74,8 @@ class ApplyStep(Answer):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class ApplyProgress:
+@dataclass(frozen=True, repr=False, slots=True)
+class ApplyProgress(Record):
     """The progress of a run."""
 
     partitions: int
@@ -93,14 +93,14 @@ class ApplyProgress:
     no progress."""
     bytes_per_second: int | None = None
     """The rate at which the bytes left have fallen since the driver started, or `None` if they have not."""
-    slowest: Rows[MoveProgress] = ()
+    slowest: Rows[MoveProgress] = NO_ROWS
     """Up to three moves in progress: first those that make no progress, then those with the most bytes left."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class MoveProgress:
+@dataclass(frozen=True, repr=False, slots=True)
+class MoveProgress(Record):
     """The progress of one move."""
 
     topic: str

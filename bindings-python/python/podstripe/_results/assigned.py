@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -24,14 +24,14 @@ class Assigned(Answer):
     """Share of currently assigned partitions that move to another member."""
     radius: ClientRadius
     """The blast radius of a faulty canary client build, for producers and consumers."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the result."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class AssignedMember:
+@dataclass(frozen=True, repr=False, slots=True)
+class AssignedMember(Record):
     """A member and its partitions."""
 
     id: str
@@ -49,8 +49,8 @@ class AssignedMember:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ClientRadius:
+@dataclass(frozen=True, repr=False, slots=True)
+class ClientRadius(Record):
     """The blast radius of a faulty canary client build, for producers and consumers."""
 
     producers: ClientReach
@@ -60,8 +60,8 @@ class ClientRadius:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ClientReach:
+@dataclass(frozen=True, repr=False, slots=True)
+class ClientReach(Record):
     """The partitions, keys and members affected by faulty clients."""
 
     partitions: Share

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
@@ -47,9 +47,9 @@ class Audit(Answer):
     """The balance of each set of eligible brokers: first for partitions without a rule, then in rule order."""
     load: Rows[BrokerLoad]
     """The load on each broker in the cluster or the assignment, sorted by id."""
-    not_checked: Rows[NotChecked] = ()
+    not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The health check in words: availability, disks, leaders, failures and isolation."""
@@ -66,8 +66,8 @@ class Audit(Answer):
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Isolation:
+@dataclass(frozen=True, repr=False, slots=True)
+class Isolation(Record):
     """Compliance with the isolation rules."""
 
     partitions: Share
@@ -85,8 +85,8 @@ class Isolation:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Health:
+@dataclass(frozen=True, repr=False, slots=True)
+class Health(Record):
     """Partition counts by state. A count is `None` if the input lacks the data for it."""
 
     partitions: int
@@ -109,8 +109,8 @@ class Health:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class RackSpread:
+@dataclass(frozen=True, repr=False, slots=True)
+class RackSpread(Record):
     """The spread of partitions across racks."""
 
     partitions: int
@@ -121,8 +121,8 @@ class RackSpread:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class SetBalance:
+@dataclass(frozen=True, repr=False, slots=True)
+class SetBalance(Record):
     """The load balance within one set of eligible brokers."""
 
     pod: str | None
@@ -139,8 +139,8 @@ class SetBalance:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class FullestDirectory:
+@dataclass(frozen=True, repr=False, slots=True)
+class FullestDirectory(Record):
     """The fullest log directory of a cluster."""
 
     broker: int
@@ -155,8 +155,8 @@ class FullestDirectory:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BusiestLeader:
+@dataclass(frozen=True, repr=False, slots=True)
+class BusiestLeader(Record):
     """The broker that leads the most, compared with the other brokers of its pod."""
 
     broker: int
@@ -177,8 +177,8 @@ class BusiestLeader:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class WorstFailure:
+@dataclass(frozen=True, repr=False, slots=True)
+class WorstFailure(Record):
     """The most harmful failure of one broker, or of one rack. Partitions that are already in such a state are not
     counted."""
 
@@ -194,8 +194,8 @@ class WorstFailure:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Extent:
+@dataclass(frozen=True, repr=False, slots=True)
+class Extent(Record):
     """The minimum and maximum load per broker. Ties go to the lowest broker id."""
 
     min: int

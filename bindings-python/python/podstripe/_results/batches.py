@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._mixins import WithPlan
 from .._pickles import with_added_fields
 from .._types import Counts
@@ -36,17 +36,17 @@ class Batches(Answer):
     """The causes of the findings, most harmful first."""
     batches: Rows[Batch]
     """The batches, in execution order."""
-    not_checked: Rows[NotChecked] = ()
+    not_checked: Rows[NotChecked] = NO_ROWS
     """The checks that were skipped."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the inputs."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Batch(WithPlan):
+@dataclass(frozen=True, repr=False, slots=True)
+class Batch(WithPlan, Record):
     """One part of a plan."""
 
     plan: Plan

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -33,15 +33,15 @@ class BlastRadius(Answer):
     """The blast radius of each rack, sorted by name, with rackless brokers last. Empty if no broker has a rack."""
     podless: tuple[int, ...] = ()
     """Brokers without a pod, if others have one. They count towards no pod, but host partitions of every pod."""
-    what_if: Rows[WhatIf] = ()
+    what_if: Rows[WhatIf] = NO_ROWS
     """Alternative intervals and pod sizes. Empty if the brokers are unknown."""
-    topics: Rows[TouchedTopic] = ()
+    topics: Rows[TouchedTopic] = NO_ROWS
     """The topics with a replica on the selected brokers, sorted by name."""
-    partitions: Rows[TopicConditions] = ()
+    partitions: Rows[TopicConditions] = NO_ROWS
     """The health of every partition with and without the selected brokers. Empty unless requested."""
-    groups: Rows[GroupCoordinator] = ()
+    groups: Rows[GroupCoordinator] = NO_ROWS
     """The coordinator of each requested group."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     indirect: IndirectReach | None = NOT_SET
     """What the selected brokers affect through coordinators and the quorum, or `None` if none were selected."""
@@ -51,8 +51,8 @@ class BlastRadius(Answer):
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class FailingSet:
+@dataclass(frozen=True, repr=False, slots=True)
+class FailingSet(Record):
     """The brokers assumed to fail."""
 
     kind: SetKind
@@ -64,8 +64,8 @@ class FailingSet:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Radius:
+@dataclass(frozen=True, repr=False, slots=True)
+class Radius(Record):
     """The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise."""
 
     partitions: int
@@ -103,8 +103,8 @@ class Radius:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class SetRadius(Radius):
+@dataclass(frozen=True, repr=False, slots=True)
+class SetRadius(Radius, Record):
     """The blast radius of a pod or rack. Shares are relative to all partitions unless stated otherwise."""
 
     name: str | None
@@ -117,8 +117,8 @@ class SetRadius(Radius):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TouchedTopic:
+@dataclass(frozen=True, repr=False, slots=True)
+class TouchedTopic(Record):
     """A topic with a replica on the failing brokers."""
 
     topic: str
@@ -133,8 +133,8 @@ class TouchedTopic:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicConditions:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicConditions(Record):
     """The health of a topic's partitions, as parallel lists with one entry per partition."""
 
     topic: str
@@ -153,8 +153,8 @@ class TopicConditions:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class GroupCoordinator:
+@dataclass(frozen=True, repr=False, slots=True)
+class GroupCoordinator(Record):
     """The coordinator of a group."""
 
     group: str
@@ -168,8 +168,8 @@ class GroupCoordinator:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class IndirectReach:
+@dataclass(frozen=True, repr=False, slots=True)
+class IndirectReach(Record):
     """What failing brokers affect through coordinators and the controller quorum."""
 
     group_coordinators: CoordinatorReach | None
@@ -185,8 +185,8 @@ class IndirectReach:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class CoordinatorReach:
+@dataclass(frozen=True, repr=False, slots=True)
+class CoordinatorReach(Record):
     """The effect on the coordinators of one internal topic. The shares do not overlap."""
 
     unavailable: Share
@@ -198,8 +198,8 @@ class CoordinatorReach:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class GroupReach:
+@dataclass(frozen=True, repr=False, slots=True)
+class GroupReach(Record):
     """The effect on the known groups. Each list is sorted by id."""
 
     known: int
@@ -213,8 +213,8 @@ class GroupReach:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class QuorumReach:
+@dataclass(frozen=True, repr=False, slots=True)
+class QuorumReach(Record):
     """The effect on the controller quorum."""
 
     failing: Share

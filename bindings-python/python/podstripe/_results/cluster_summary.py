@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Broker
@@ -39,14 +39,14 @@ class ClusterSummary(Answer):
     """The rules and settings, or `None` if all have their defaults."""
     conflict: str | None = None
     """How the pods or rules in use differ from the published ones, or `None` if they agree or none are known."""
-    doubtful: Rows[DoubtfulBroker] = ()
+    doubtful: Rows[DoubtfulBroker] = NO_ROWS
     """The brokers that get replicas or leadership only if no other will do, sorted by id."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class DoubtfulBroker:
+@dataclass(frozen=True, repr=False, slots=True)
+class DoubtfulBroker(Record):
     """A broker that gets replicas or leadership only if no other will do."""
 
     broker: int

@@ -4,7 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -36,13 +36,13 @@ class Comparison(Answer):
     """The name of the canary pod."""
     choices: Rows[ComparedChoice]
     """The choices, in the order given."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ComparedChoice:
+@dataclass(frozen=True, repr=False, slots=True)
+class ComparedChoice(Record):
     """A choice and its outcome."""
 
     interval: int
@@ -66,8 +66,8 @@ class ComparedChoice:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class ChoiceOutcome:
+@dataclass(frozen=True, repr=False, slots=True)
+class ChoiceOutcome(Record):
     """The blast radius of a canary deployment after a choice's plan, and the cost of that plan."""
 
     verdict: Verdict

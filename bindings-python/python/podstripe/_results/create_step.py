@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -32,8 +32,8 @@ class CreateStep(Answer):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicStep:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicStep(Record):
     """What to do for one topic. With neither actions nor an error, the cluster already has its partitions."""
 
     name: str

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import Answer, Record, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -77,8 +77,8 @@ class DeployStep(Answer):
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class HandBack:
+@dataclass(frozen=True, repr=False, slots=True)
+class HandBack(Record):
     """The brokers that a deployment keeps from leading."""
 
     brokers: tuple[int, ...]

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Broker, Group
@@ -56,9 +56,9 @@ class Document(Answer):
     """Cruise Control's broker sets."""
     proposals: Rows[Proposal] | None = None
     """Cruise Control's proposals."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
-    disks: Rows[DiskCapacity] = ()
+    disks: Rows[DiskCapacity] = NO_ROWS
     """The capacities of the log directories."""
     settings: Settings | None = None
     """The rules and settings in a snapshot or in `server.properties`."""
@@ -68,22 +68,22 @@ class Document(Answer):
     """The Kafka release of the brokers."""
     quorum: Quorum | None = None
     """The controller quorum."""
-    throttles: Rows[BrokerThrottle] = ()
+    throttles: Rows[BrokerThrottle] = NO_ROWS
     """The brokers' replication throttles."""
-    unknown: Rows[UnknownFact] = ()
+    unknown: Rows[UnknownFact] = NO_ROWS
     """The facts that the source could not show."""
     configs: Configs | None = None
     """The configs of topics and brokers that this input does not list."""
     may_be_filtered: bool | None = None
     """Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all."""
-    write_rates: Rows[TopicWriteRates] = ()
+    write_rates: Rows[TopicWriteRates] = NO_ROWS
     """The write rates of the topics that were measured."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PartitionCondition:
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionCondition(Record):
     """A partition in an abnormal state."""
 
     topic: str
@@ -96,8 +96,8 @@ class PartitionCondition:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class LogDirs:
+@dataclass(frozen=True, repr=False, slots=True)
+class LogDirs(Record):
     """The log directories reported by brokers, and the replicas in them. `dirs` names every directory that occurs in
     `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`."""
 
@@ -113,8 +113,8 @@ class LogDirs:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BrokerSet:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokerSet(Record):
     """A Cruise Control broker set."""
 
     broker_set_id: str
@@ -126,8 +126,8 @@ class BrokerSet:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Proposal:
+@dataclass(frozen=True, repr=False, slots=True)
+class Proposal(Record):
     """A Cruise Control proposal for one partition."""
 
     topic_partition: str
@@ -142,8 +142,8 @@ class Proposal:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class DiskCapacity:
+@dataclass(frozen=True, repr=False, slots=True)
+class DiskCapacity(Record):
     """The capacity of the volume that holds a log directory. Directories on the same volume report the same figures."""
 
     broker: int
@@ -157,8 +157,8 @@ class DiskCapacity:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Quorum:
+@dataclass(frozen=True, repr=False, slots=True)
+class Quorum(Record):
     """The controller quorum. A cluster that uses `ZooKeeper` has no voters."""
 
     voters: tuple[int, ...]
@@ -171,8 +171,8 @@ class Quorum:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BrokerThrottle:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokerThrottle(Record):
     """A broker's replication throttles, in bytes per second. `None` means that the throttle is not set."""
 
     broker: int
@@ -187,8 +187,8 @@ class BrokerThrottle:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class UnknownFact:
+@dataclass(frozen=True, repr=False, slots=True)
+class UnknownFact(Record):
     """A fact that could not be read from the cluster."""
 
     what: Fact
@@ -199,8 +199,8 @@ class UnknownFact:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Configs:
+@dataclass(frozen=True, repr=False, slots=True)
+class Configs(Record):
     """Configs of topics and brokers that an input does not list itself."""
 
     topic: dict[str, dict[str, str]]
@@ -211,8 +211,8 @@ class Configs:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicWriteRates:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicWriteRates(Record):
     """The write rates of one topic."""
 
     topic: str
@@ -225,8 +225,8 @@ class TopicWriteRates:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class LogDir:
+@dataclass(frozen=True, repr=False, slots=True)
+class LogDir(Record):
     """A log directory of a broker."""
 
     broker: int
@@ -237,8 +237,8 @@ class LogDir:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class FailedLogDir:
+@dataclass(frozen=True, repr=False, slots=True)
+class FailedLogDir(Record):
     """A log directory that its broker could not read."""
 
     broker: int
@@ -251,8 +251,8 @@ class FailedLogDir:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ReplicaSize:
+@dataclass(frozen=True, repr=False, slots=True)
+class ReplicaSize(Record):
     """A replica in a log directory."""
 
     topic: str

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer
+from .._answer import Answer, Record
 from .._pickles import with_added_fields
 from .enums import (
     StartRule,
@@ -26,8 +26,8 @@ class FollowerStart(Answer):
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Start:
+@dataclass(frozen=True, repr=False, slots=True)
+class Start(Record):
     """The position from which a follower starts fetching."""
 
     start: int | None

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Rows, with_rows
 from .._mixins import _WithProposed
 from .._pickles import with_added_fields
 from .common import (
@@ -36,9 +36,9 @@ class Generated(_WithProposed, Answer):
     """The current assignment."""
     proposed: Plan
     """The proposed assignment."""
-    warnings: Rows[PlacementWarning] = ()
+    warnings: Rows[PlacementWarning] = NO_ROWS
     """Warnings to review before using the result."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     findings: Rows[Finding] = NOT_SET
     """The findings that `validate` reports for the proposed plan."""

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
@@ -61,9 +61,9 @@ class Impact(Answer):
     """The change in disk usage."""
     strays_left: Rows[StrayLeft]
     """Replicas that remain on disk although the plan removes them."""
-    not_checked: Rows[NotChecked] = ()
+    not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     causes: Rows[Cause] = NOT_SET
     """The root causes of the findings that `validate` also reports, most harmful first."""
@@ -75,8 +75,8 @@ class Impact(Answer):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class Moves:
+@dataclass(frozen=True, repr=False, slots=True)
+class Moves(Record):
     """The replica movements in a plan."""
 
     replica_adds: int
@@ -98,8 +98,8 @@ class Moves:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class LeaderChanges:
+@dataclass(frozen=True, repr=False, slots=True)
+class LeaderChanges(Record):
     """The leader changes that a plan causes."""
 
     preferred_changed: int
@@ -116,8 +116,8 @@ class LeaderChanges:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class CopiedBytes:
+@dataclass(frozen=True, repr=False, slots=True)
+class CopiedBytes(Record):
     """The data copied to new replicas. Totals cover known sizes only."""
 
     full_local: int | None
@@ -132,14 +132,14 @@ class CopiedBytes:
     """Replicas that start without their leader's older local data."""
     thin_preferred_leaders: int
     """Number of thin replicas that become preferred leaders."""
-    unknown: Rows[PartitionAt] = ()
+    unknown: Rows[PartitionAt] = NO_ROWS
     """Partitions of unknown size that gain or lose a replica."""
 
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class PlanTime:
+@dataclass(frozen=True, repr=False, slots=True)
+class PlanTime(Record):
     """The minimum time needed to copy replicas."""
 
     per_broker: Rows[BrokerTime]
@@ -155,8 +155,8 @@ class PlanTime:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class HashChange:
+@dataclass(frozen=True, repr=False, slots=True)
+class HashChange(Record):
     """A topic whose hash (KIP-1101) changes during or after a plan."""
 
     topic: str
@@ -171,8 +171,8 @@ class HashChange:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class GroupImpact:
+@dataclass(frozen=True, repr=False, slots=True)
+class GroupImpact(Record):
     """Whether a plan triggers a group rebalance."""
 
     group: str
@@ -197,8 +197,8 @@ class GroupImpact:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ExposureChange:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExposureChange(Record):
     """The blast radius of a broker set before and after a plan."""
 
     brokers: tuple[int, ...]
@@ -210,8 +210,8 @@ class ExposureChange:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class CanaryChange:
+@dataclass(frozen=True, repr=False, slots=True)
+class CanaryChange(Record):
     """Compliance with the isolation rules before and after a plan."""
 
     before: CanaryCheck
@@ -224,8 +224,8 @@ class CanaryChange:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class DirectoryMove:
+@dataclass(frozen=True, repr=False, slots=True)
+class DirectoryMove(Record):
     """A replica move between log directories, throttled by `--replica-alter-log-dirs-throttle`. It does not affect
     leaders or consumer groups."""
 
@@ -245,8 +245,8 @@ class DirectoryMove:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class DirectoryCost:
+@dataclass(frozen=True, repr=False, slots=True)
+class DirectoryCost(Record):
     """The total cost of moves between log directories."""
 
     peaks: Rows[DirectoryPeak]
@@ -258,8 +258,8 @@ class DirectoryCost:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class DiskChange:
+@dataclass(frozen=True, repr=False, slots=True)
+class DiskChange(Record):
     """The change in disk usage by broker. Brokers with no known sizes are omitted."""
 
     peak_extra_by_broker: dict[int, int]
@@ -268,14 +268,14 @@ class DiskChange:
     """Bytes freed on each broker."""
     left_as_stray_by_broker: dict[int, int]
     """Bytes left in stray logs on each broker."""
-    over: Rows[DiskOver] = ()
+    over: Rows[DiskOver] = NO_ROWS
     """Brokers without enough free space."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class StrayLeft:
+@dataclass(frozen=True, repr=False, slots=True)
+class StrayLeft(Record):
     """A removed replica that remains on disk because its broker is offline."""
 
     topic: str
@@ -290,8 +290,8 @@ class StrayLeft:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ReplicaCopy:
+@dataclass(frozen=True, repr=False, slots=True)
+class ReplicaCopy(Record):
     """A replica that the plan adds, and how much it copies."""
 
     topic: str
@@ -310,8 +310,8 @@ class ReplicaCopy:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ReplicaAt:
+@dataclass(frozen=True, repr=False, slots=True)
+class ReplicaAt(Record):
     """A replica."""
 
     topic: str
@@ -324,8 +324,8 @@ class ReplicaAt:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ThinReplica:
+@dataclass(frozen=True, repr=False, slots=True)
+class ThinReplica(Record):
     """A new replica whose local log starts later than its leader's: reads of older data there go to remote storage."""
 
     topic: str
@@ -341,8 +341,8 @@ class ThinReplica:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class BrokersReach:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokersReach(Record):
     """The blast radius of a broker set. All replicas are assumed to be in sync, because the future ISR is unknown."""
 
     partitions: int
@@ -363,8 +363,8 @@ class BrokersReach:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class CanaryCheck:
+@dataclass(frozen=True, repr=False, slots=True)
+class CanaryCheck(Record):
     """Compliance with the isolation rules."""
 
     canary_partitions: int
@@ -377,8 +377,8 @@ class CanaryCheck:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class DirectoryPeak:
+@dataclass(frozen=True, repr=False, slots=True)
+class DirectoryPeak(Record):
     """The data added to a log directory before any source log is removed."""
 
     broker: int
@@ -391,8 +391,8 @@ class DirectoryPeak:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class DiskOver:
+@dataclass(frozen=True, repr=False, slots=True)
+class DiskOver(Record):
     """A broker without enough free space for its incoming replicas."""
 
     broker: int
@@ -404,8 +404,8 @@ class DiskOver:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class BytesReach:
+@dataclass(frozen=True, repr=False, slots=True)
+class BytesReach(Record):
     """The blast radius in bytes on the leaders' disks, for partitions of known size."""
 
     known: int

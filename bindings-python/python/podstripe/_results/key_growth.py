@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -23,13 +23,13 @@ class KeyGrowth(Answer):
     """The effect on canary traffic."""
     other: SetGrowth
     """The effect on non-canary traffic."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about partition counts at which the rule does not split the topic."""
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class SetGrowth:
+@dataclass(frozen=True, repr=False, slots=True)
+class SetGrowth(Record):
     """The effect of adding partitions on the keys of one kind of traffic."""
 
     before: int

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -23,7 +23,7 @@ class KeyPartitions(Answer):
     """The partition of each record, or `None` for a record without a key if no random number is left."""
     without_rule: tuple[int | None, ...]
     """The partition of each record without the canary rule, or `None` for a record without a key."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes on whether canary traffic and other traffic share partitions."""
     moved: Share = NOT_SET
     """The share of all keys that change partition when a producer with the same hash adopts the partitioner."""

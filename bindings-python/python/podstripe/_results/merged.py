@@ -4,7 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -40,8 +40,8 @@ class Merged(Answer):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class MergedInput:
+@dataclass(frozen=True, repr=False, slots=True)
+class MergedInput(Record):
     """A summary of one input of `merge`."""
 
     what: str | None

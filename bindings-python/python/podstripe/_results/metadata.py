@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Broker
 from .common import (
@@ -22,5 +22,5 @@ class Metadata(Answer):
     """The brokers. Their racks are unknown."""
     topics: Rows[TopicState]
     """The topics, in input order, each with its partitions' leaders, replicas and ISR."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
@@ -47,11 +47,11 @@ class Preflight(Answer):
     even: Even | None = None
     """The settings that would balance load. `None` unless a single interval is the only rule, topics are given, and
     there are brokers inside and outside the pod."""
-    what_if: Rows[WhatIf] = ()
+    what_if: Rows[WhatIf] = NO_ROWS
     """Alternative intervals and pod sizes for the given topics. Empty unless requested."""
-    not_checked: Rows[NotChecked] = ()
+    not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     disks: Rows[PodDisk] = NOT_SET
     """The data that each pod holds under the rules. Empty without rules, current topics or replica sizes."""
@@ -59,8 +59,8 @@ class Preflight(Answer):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PodReadiness:
+@dataclass(frozen=True, repr=False, slots=True)
+class PodReadiness(Record):
     """Broker counts for a pod, or for the brokers without one."""
 
     pod: str | None
@@ -80,8 +80,8 @@ class PodReadiness:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class FactorFit:
+@dataclass(frozen=True, repr=False, slots=True)
+class FactorFit(Record):
     """Whether a set of eligible brokers supports a replication factor."""
 
     replication_factor: int
@@ -104,8 +104,8 @@ class FactorFit:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Scenario:
+@dataclass(frozen=True, repr=False, slots=True)
+class Scenario(Record):
     """The outcome of placing new partitions for one state of a pod's brokers."""
 
     pod: str
@@ -122,8 +122,8 @@ class Scenario:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicExposure:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicExposure(Record):
     """How much of a topic is isolated."""
 
     topic: str
@@ -142,8 +142,8 @@ class TopicExposure:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PodLoad:
+@dataclass(frozen=True, repr=False, slots=True)
+class PodLoad(Record):
     """The expected load on a set of eligible brokers."""
 
     pod: str | None
@@ -160,8 +160,8 @@ class PodLoad:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class Even:
+@dataclass(frozen=True, repr=False, slots=True)
+class Even(Record):
     """The interval or pod size that would balance load inside and outside the pod."""
 
     intervals: Rows[IntervalLoad]
@@ -173,8 +173,8 @@ class Even:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Range:
+@dataclass(frozen=True, repr=False, slots=True)
+class Range(Record):
     """An inclusive range."""
 
     min: int
@@ -184,8 +184,8 @@ class Range:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class IntervalLoad:
+@dataclass(frozen=True, repr=False, slots=True)
+class IntervalLoad(Record):
     """The load inside and outside the pod for one interval."""
 
     interval: int

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -45,7 +45,7 @@ class PublishStep(Answer):
     """The number of findings of each severity."""
     findings: Rows[Finding]
     """The obstacles and risks."""
-    moves: Rows[ClusterAction] = ()
+    moves: Rows[ClusterAction] = NO_ROWS
     """The reassignments that replicate an existing topic outside the isolated pods, before it gets its first rule."""
     required_configs: tuple[str, ...] = ()
     """The names of the `topic_configs` that the rule depends on. Leave out any other that the cluster rejects."""

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._mixins import WithPlan
 from .._pickles import with_added_fields
@@ -11,6 +11,7 @@ from .._types import Counts
 from .common import (
     BrokerChange,
     BrokerDisk,
+    BrokerLoad,
     Cause,
     DiffSummary,
     Finding,
@@ -46,9 +47,9 @@ class Reassigned(WithPlan, Answer):
     """The load on each broker across all topics, before and after the plan."""
     remaining: int
     """Number of partitions deferred to a later plan because of a limit."""
-    unreachable: Rows[Unreachable] = ()
+    unreachable: Rows[Unreachable] = NO_ROWS
     """Partitions with too few eligible brokers to reach the goal."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     causes: Rows[Cause] = NOT_SET
     """The root causes of the findings that `validate` also reports, most harmful first."""
@@ -56,7 +57,7 @@ class Reassigned(WithPlan, Answer):
     """The checks that were skipped for lack of input."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
-    progress: Rows[BalanceStep] = ()
+    progress: Rows[BalanceStep] = NO_ROWS
     """For `rebalance`, the balance before the plan, and with up to ten budgets of moves that end with the whole
     plan."""
     moves: Rows[PartitionMove] = NOT_SET
@@ -66,12 +67,14 @@ class Reassigned(WithPlan, Answer):
     only with the whole result, so pass that to `after`, `validate` and `save_plan`."""
     overview: Overview = NOT_SET
     """What the plan changes, costs and risks, in words."""
+    load: Rows[BrokerLoad] = NOT_SET
+    """The brokers of `brokers` with their racks and pods, and their load after the plan."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Unreachable:
+@dataclass(frozen=True, repr=False, slots=True)
+class Unreachable(Record):
     """Partitions with too few eligible brokers to reach the goal."""
 
     pod: str | None
@@ -85,8 +88,8 @@ class Unreachable:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class BalanceStep:
+@dataclass(frozen=True, repr=False, slots=True)
+class BalanceStep(Record):
     """The balance that part of a rebalance achieves."""
 
     moves: int
@@ -103,8 +106,8 @@ class BalanceStep:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PartitionMove:
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionMove(Record):
     """The change that a plan makes to one partition."""
 
     topic: str
@@ -124,8 +127,8 @@ class PartitionMove:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class PlanGoal:
+@dataclass(frozen=True, repr=False, slots=True)
+class PlanGoal(Record):
     """What a plan was asked to do. No check warns about that, and `after` and `apply` remember it."""
 
     empties: tuple[int, ...] = ()

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts, Rule
@@ -59,8 +59,8 @@ class Recommendation(Answer):
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ExemptTopics:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExemptTopics(Record):
     """The topics that a canary rule does not apply to, in the form that its `exempt` accepts."""
 
     topics: tuple[str, ...]
@@ -73,8 +73,8 @@ class ExemptTopics:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class RecommendedChoice:
+@dataclass(frozen=True, repr=False, slots=True)
+class RecommendedChoice(Record):
     """A canary pod and interval, with the outcome and cost of the plan that `isolate` makes for them."""
 
     tradeoff: Tradeoff
@@ -138,8 +138,8 @@ class RecommendedChoice:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class GridCell:
+@dataclass(frozen=True, repr=False, slots=True)
+class GridCell(Record):
     """Whether a pod size works with an interval."""
 
     pod_size: int
@@ -157,8 +157,8 @@ class GridCell:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class PodExposure:
+@dataclass(frozen=True, repr=False, slots=True)
+class PodExposure(Record):
     """The partitions that a bad build in the pod can reach."""
 
     partitions: Share
@@ -177,8 +177,8 @@ class PodExposure:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class FullestDisk:
+@dataclass(frozen=True, repr=False, slots=True)
+class FullestDisk(Record):
     """The broker whose disk is fullest."""
 
     broker: int
@@ -191,8 +191,8 @@ class FullestDisk:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PropertiesFile:
+@dataclass(frozen=True, repr=False, slots=True)
+class PropertiesFile(Record):
     """Lines to add to a `server.properties` file."""
 
     name: str
@@ -202,8 +202,8 @@ class PropertiesFile:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Coverage:
+@dataclass(frozen=True, repr=False, slots=True)
+class Coverage(Record):
     """How much of a cluster a canary rule tests. Exempt topics are not counted."""
 
     topics: Share
@@ -214,8 +214,8 @@ class Coverage:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class RackBalance:
+@dataclass(frozen=True, repr=False, slots=True)
+class RackBalance(Record):
     """The disk use of the fullest rack as a percentage of that of the emptiest. Without capacities, disks count as
     equal."""
 

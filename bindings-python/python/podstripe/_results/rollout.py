@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
@@ -36,9 +36,9 @@ class Rollout(Answer):
     """The rule for grouping brokers into a restart step."""
     margin: int
     """Number of replicas above min ISR that must stay in sync."""
-    not_checked: Rows[NotChecked] = ()
+    not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     verdict: Verdict = NOT_SET
     """The overall result: fine if there are no warnings or errors."""
@@ -51,8 +51,8 @@ class Rollout(Answer):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class WaitingBroker:
+@dataclass(frozen=True, repr=False, slots=True)
+class WaitingBroker(Record):
     """A broker that cannot be restarted yet."""
 
     broker: int

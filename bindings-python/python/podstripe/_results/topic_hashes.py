@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -21,14 +21,14 @@ class TopicHashes(Answer):
     """The topics, by name."""
     groups: Rows[GroupHash]
     """The groups, in the order given."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicHash:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicHash(Record):
     """A topic's hash, as computed by Kafka 4.1 and later."""
 
     topic: str
@@ -45,8 +45,8 @@ class TopicHash:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class GroupHash:
+@dataclass(frozen=True, repr=False, slots=True)
+class GroupHash(Record):
     """The metadata hash that Kafka stores for a group."""
 
     group: str

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -37,9 +37,9 @@ class Validation(Answer):
     """The causes of the findings, most harmful first."""
     load: Rows[BrokerLoad]
     """The load from the plan's partitions on each broker in the plan or the cluster, sorted by id."""
-    not_checked: Rows[NotChecked] = ()
+    not_checked: Rows[NotChecked] = NO_ROWS
     """The checks that were skipped."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the inputs."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""

@@ -6,7 +6,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
+from .._answer import Record, Rows, with_rows
 from .._pickles import with_added_fields
+from .._table import Source, table_of
 from ._columns import Row
 
 ASKED = ("interval", "pod_size", "replication_factor", "seed", "best_of", "spread", "plan")
@@ -87,16 +89,17 @@ class ChoiceView:
         self.bytes_moved = self.bytes_moved + known["bytes_moved"] if is_known else None
 
 
-@dataclass(frozen=True, slots=True)
-class Fleet:
+@with_rows
+@dataclass(frozen=True, repr=False, slots=True)
+class Fleet(Record):
     """Result of `compare()`.
 
     `clusters` is sorted worst first: clusters without results, then by fewest fitting choices, then by highest
     exposure. `computed` is the number of `rows` that were not reused from an earlier run.
     """
 
-    clusters: tuple[ClusterView, ...]
-    choices: tuple[ChoiceView, ...]
+    clusters: Rows[ClusterView]
+    choices: Rows[ChoiceView]
     rows: int
     computed: int
 
@@ -128,4 +131,9 @@ class Overview:
             return (view.fitting > 0, view.fitting / view.choices, -view.reached_share, view.name)
 
         clusters = tuple(sorted(self._clusters.values(), key=rank))
-        return Fleet(clusters, tuple(self._choices.values()), self._rows, computed)
+        return Fleet(
+            table_of(clusters, Source(Fleet, "clusters")),
+            table_of(self._choices.values(), Source(Fleet, "choices")),
+            self._rows,
+            computed,
+        )

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import Annotated
 
 from ... import Published, load
+from ..._answer import NO_ROWS
 from ..errors import CommandError
 from ..framework.cluster import ClusterId, SnapshotFile, Source
 from ..framework.command import AsJson, OutputFile, Result, command
@@ -55,6 +56,6 @@ def _published(run: Run, source: Source) -> Published | None:
     try:
         snapshot = source.read(run, ["brokers"]) if source.bootstrap_server else None
     except CommandError as error:
-        return Published(source="topic", rules=(), pods={}, drained=(), problem=str(error))
+        return Published(source="topic", rules=NO_ROWS, pods={}, drained=(), problem=str(error))
     settings = None if snapshot is None else load(snapshot).summary.settings
     return settings.published if settings else None

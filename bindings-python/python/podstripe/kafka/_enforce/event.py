@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 from typing import Literal
 
 from ... import Finding, PlanPartition
+from ..._record import Record
 
 Status = Literal["compliant", "incomplete", "planned", "waiting", "moving", "moved", "cleaning", "cleaned", "failed"]
 
@@ -15,8 +16,8 @@ MAX_FINDINGS = 20
 """The limit for one event, which keeps a log line short on any cluster."""
 
 
-@dataclass(frozen=True)
-class EnforceEvent:
+@dataclass(frozen=True, repr=False)
+class EnforceEvent(Record):
     """The result of a check by `enforce`, or a step of its moves."""
 
     status: Status

@@ -1,0 +1,177 @@
+"""Lists of rows that print briefly, and convert to data frames."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from enum import EnumType
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple, SupportsIndex, TypeVar, overload
+
+if TYPE_CHECKING:
+    import pandas
+    import polars
+    import pyarrow
+
+Row_co = TypeVar("Row_co", covariant=True)
+
+
+class Source(NamedTuple):
+    """The attribute that holds a table."""
+
+    owner: type
+    name: str
+    row_class: type | None = None
+    """The class of the rows, if the owner has no annotation for it."""
+
+
+class Tabular:
+    """What all tables have in common. The modules that it imports would slow down the import of every result."""
+
+    __slots__ = ()
+    _source: Source
+
+    def to_columns(self) -> dict[str, list[Any]]:
+        """Return the table as a list for each column. A `Share` in `led` becomes `led_part`, `led_whole` and so on."""
+        from ._frames import columns
+
+        return columns(self)
+
+    def to_pandas(self) -> pandas.DataFrame:
+        """Return the table as a pandas data frame. An unknown value is missing, and a nested table is its length."""
+        from ._frames import to_pandas
+
+        return to_pandas(self)
+
+    def to_polars(self) -> polars.DataFrame:
+        """Return the table as a polars data frame. An unknown value is null, and a nested table is its length."""
+        from ._frames import to_polars
+
+        frame: polars.DataFrame = to_polars(self)
+        return frame
+
+    def to_arrow(self) -> pyarrow.Table:
+        """Return the table as a pyarrow table. An unknown value is null, and a nested table is its length."""
+        from ._frames import to_arrow
+
+        return to_arrow(self)
+
+    def __arrow_c_stream__(self, requested_schema: object = None) -> object:
+        """Lets DuckDB read the table. This needs pyarrow or polars."""
+        from ._frames import arrow_stream
+
+        return arrow_stream(self, requested_schema)
+
+    def __repr__(self) -> str:
+        from ._display.text import table_text
+
+        return table_text(self)
+
+    def _repr_html_(self) -> str:
+        from ._display.html import table_page
+
+        return table_page(self)
+
+    def _repr_pretty_(self, printer: Any, cycle: bool) -> None:
+        # IPython would otherwise print a tuple item by item.
+        printer.text(repr(self))
+
+
+class Table(Tabular, tuple[Row_co, ...]):
+    """The rows of a result, such as `plan.moves`. It is a tuple that prints only its size and a few rows.
+
+    `to_pandas` and `to_polars` convert it, DuckDB reads it as it is, and `list(table)` prints every row.
+    """
+
+    @overload
+    def __getitem__(self, key: SupportsIndex, /) -> Row_co: ...
+    @overload
+    def __getitem__(self, key: slice, /) -> Table[Row_co]: ...
+    def __getitem__(self, key: SupportsIndex | slice, /) -> Row_co | Table[Row_co]:
+        if isinstance(key, slice):
+            return table_of(tuple.__getitem__(self, key), self._source)
+        return tuple.__getitem__(self, _position(key))
+
+    def __reduce__(self) -> tuple[Callable[..., Any], tuple[Any, ...]]:
+        # Pickles keep the plain tuples that every release reads.
+        return tuple, (tuple(self),)
+
+
+def _plain(cls: type, rows: Iterable[Any] = ()) -> tuple[Any, ...]:
+    # `dataclasses.asdict` rebuilds a tuple by calling its class, and must return built-in types.
+    return tuple(rows)
+
+
+# Programs pass rows to orjson, which rejects every subclass of tuple. It does serialize the `value` of an object whose
+# metaclass is `EnumType`. So the tables have a class with that metaclass, which is no `Enum`. `EnumType.__call__` goes
+# to `__new__` only if the class has members. A class statement would apply the rules of enums.
+_SerializableTable: Any = type.__new__(
+    EnumType,
+    "Table",
+    (Table,),
+    {
+        "__module__": __name__,
+        "__doc__": Table.__doc__,
+        "__new__": _plain,
+        "_member_map_": {"": None},
+        "_member_names_": [],
+        "value": property(tuple),
+    },
+)
+
+
+def table_of(rows: Iterable[Any], source: Source) -> Table[Any]:
+    """Returns the rows as a table."""
+    table: Table[Any] = tuple.__new__(_SerializableTable, rows)
+    table._source = source
+    return table
+
+
+class LargeTable(Tabular, Sequence[Row_co]):
+    """The partitions or replicas of a cluster. It works like a `Table`, but stores columns and creates rows on request.
+
+    It is a sequence, not a tuple. For many rows, `to_pandas` and `to_polars` are much faster than a loop.
+    """
+
+    def __init__(self, columns: dict[str, list[Any]], source: Source) -> None:
+        self._columns = columns
+        self._source = source
+
+    @cached_property
+    def _row_class(self) -> Any:
+        return self._source.row_class
+
+    @cached_property
+    def _ordered(self) -> list[list[Any]]:
+        """The columns in the order of the row's arguments. Without rows, there are no columns."""
+        return [self._columns.get(name, []) for name in self._row_class.__match_args__]
+
+    def to_columns(self) -> dict[str, list[Any]]:
+        """Return the table as a list for each column."""
+        return dict(zip(self._row_class.__match_args__, map(list, self._ordered), strict=True))
+
+    def __len__(self) -> int:
+        return len(self._ordered[0])
+
+    def __iter__(self) -> Iterator[Row_co]:
+        return map(self._row_class, *self._ordered)
+
+    @overload
+    def __getitem__(self, key: int, /) -> Row_co: ...
+    @overload
+    def __getitem__(self, key: slice, /) -> LargeTable[Row_co]: ...
+    def __getitem__(self, key: int | slice, /) -> Row_co | LargeTable[Row_co]:
+        if isinstance(key, slice):
+            return LargeTable({name: column[key] for name, column in self._columns.items()}, self._source)
+        row: Row_co = self._row_class(*(column[_position(key)] for column in self._ordered))
+        return row
+
+    def __eq__(self, other: object) -> bool:
+        return self._ordered == other._ordered if isinstance(other, LargeTable) else NotImplemented
+
+
+def _position(key: SupportsIndex) -> SupportsIndex:
+    if isinstance(key, str):
+        raise TypeError(
+            f"a table is indexed by row; for a column, use to_columns()[{key!r}], to_pandas() or to_polars()"
+        )
+    return key
