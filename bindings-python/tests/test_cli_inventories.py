@@ -55,3 +55,19 @@ def test_a_topic_filter_does_not_hide_input_problems(topics):
     plan = '// Move it\n{"partitions": [{"topic": "orders", "partition": 0, "replicas": [0, 1, 2]}]}'
     validated = podstripe("validate", "-", *topics, stdin=plan)
     assert validated.code == 1 and "PLAN_NOT_JSON" in validated.out
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "| id | rack |\n|----|------|\n| 1 | eu_a |\n| 2 | b |\n",
+        "# Brokers\n\nid | rack\n:-: | ---:\n1 | eu\\_a\n2 | b",
+        "| **Broker ID** | `rack` |\r\n| :--- | - |\r\n| **1** | `eu_a` |\r\n| `2` | **`b`** |\r\n",
+        "+----+------+\n| id | rack |\n+====+======+\n| 1 | eu_a |\n+----+------+\n| 2 | b |\n+----+------+\n",
+    ],
+)
+def test_a_markdown_table_gives_brokers_and_racks(tmp_path, table):
+    (tmp_path / "b.md").write_text(table, newline="")
+    (tmp_path / "ids.md").write_text("| id |\n|---|\n| 1 |\n| 2 |\n")
+    for cluster in (load(brokers=tmp_path / "b.md"), load(brokers=tmp_path / "ids.md", racks=tmp_path / "b.md")):
+        assert [(one.id, one.rack) for one in cluster.brokers] == [(1, "eu_a"), (2, "b")]

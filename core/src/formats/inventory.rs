@@ -1,4 +1,4 @@
-//! A broker inventory in CSV or TSV, as a spreadsheet saves it.
+//! A broker inventory in CSV or TSV, as a spreadsheet saves it, or as a table in Markdown.
 //!
 //! ```text
 //! Production brokers;;

@@ -1,4 +1,4 @@
-//! Finds the header of a broker table in CSV or TSV, and splits its rows.
+//! Finds the header of a broker table in CSV, TSV or Markdown, and splits its rows.
 
 use alloc::{string::String, vec, vec::Vec};
 use csv_core::{ReadFieldResult, Reader, ReaderBuilder};
@@ -17,6 +17,8 @@ const HEADER_BYTES: usize = 1 << 16;
 /// A table of brokers. Iterating yields each row below the header, with its line number.
 pub(crate) struct Table<'t> {
     pub(crate) header: Vec<String>,
+    /// Whether `|` separates the cells. Such a table may have Markdown's ruler and emphasis.
+    has_pipes: bool,
     reader: Reader,
     rest: &'t [u8],
     line: u32,
@@ -25,14 +27,15 @@ pub(crate) struct Table<'t> {
 impl<'t> Table<'t> {
     /// Returns the table whose header names a broker id and a rack, pod or host. Lines above it are a title.
     ///
-    /// A table of only ids has no title.
+    /// A table of only ids has no title, unless a ruler shows its header.
     pub(crate) fn find(text: &'t str) -> Option<Self> {
         if let Some((header, rest)) = text.split_once('\n')
             && header.len() <= HEADER_BYTES
             && rest.starts_with(|first: char| first.is_ascii_digit())
         {
             let header = vec![unpadded(header).into()];
-            let table = Self { header, reader: Reader::new(), rest: rest.as_bytes(), line: 2 };
+            let table =
+                Self { header, has_pipes: false, reader: Reader::new(), rest: rest.as_bytes(), line: 2 };
             if !table.columns(ID).is_empty() {
                 return Some(table);
             }
@@ -47,10 +50,21 @@ impl<'t> Table<'t> {
             }
             for separator in b",;\t|".iter().filter(|separator| line.as_bytes().contains(separator)) {
                 let reader = ReaderBuilder::new().delimiter(*separator).build();
-                let mut table = Self { header: Vec::new(), reader, rest: line.as_bytes(), line: number };
-                (_, table.header) = table.next()?;
+                let mut table = Self {
+                    header: Vec::new(),
+                    has_pipes: *separator == b'|',
+                    reader,
+                    rest: line.as_bytes(),
+                    line: number,
+                };
+                (_, table.header) = table.next_row()?;
                 let has = |names| !table.columns(names).is_empty();
-                if has(ID) && [RACK, POD, HOST].into_iter().any(has) {
+                let has_only_ids = || {
+                    let next_line = text.get(end..).and_then(|rest| rest.lines().next());
+                    table.header.iter().filter(|cell| !cell.is_empty()).count() == 1
+                        && next_line.is_some_and(is_ruler)
+                };
+                if has(ID) && ([RACK, POD, HOST].into_iter().any(has) || has_only_ids()) {
                     table.reader.reset();
                     return Some(Self { rest: text.as_bytes().get(end..)?, line: number + 1, ..table });
                 }
@@ -76,12 +90,8 @@ impl<'t> Table<'t> {
         self.line += read.iter().map(|byte| u32::from(*byte == b'\n')).sum::<u32>();
         self.rest = rest;
     }
-}
 
-impl Iterator for Table<'_> {
-    type Item = (u32, Vec<String>);
-
-    fn next(&mut self) -> Option<Self::Item> {
+    fn next_row(&mut self) -> Option<(u32, Vec<String>)> {
         self.advance(self.rest.iter().take_while(|byte| b"\r\n".contains(byte)).count());
         let line = self.line;
         let (mut cells, mut cell, mut buffer) = (Vec::new(), Vec::new(), [0; 256]);
@@ -94,7 +104,9 @@ impl Iterator for Table<'_> {
                 ReadFieldResult::Field { record_end } => {
                     // No header has more cells than bytes, so this bounds memory and loses no column.
                     if cells.len() <= HEADER_BYTES {
-                        cells.push(unpadded(&String::from_utf8_lossy(&cell)).into());
+                        let text = String::from_utf8_lossy(&cell);
+                        let text = unpadded(&text);
+                        cells.push(if self.has_pipes { without_markup(text) } else { text.into() });
                     }
                     cell.clear();
                     if record_end {
@@ -105,6 +117,33 @@ impl Iterator for Table<'_> {
             }
         }
     }
+}
+
+impl Iterator for Table<'_> {
+    type Item = (u32, Vec<String>);
+
+    fn next(&mut self) -> Option<Self::Item> {
+        loop {
+            let (line, cells) = self.next_row()?;
+            if !(self.has_pipes && is_ruler(&cells.concat())) {
+                return Some((line, cells));
+            }
+        }
+    }
+}
+
+/// Returns whether a line only separates rows, as `|:--|--:|` does in Markdown and `+---+---+` in a database's output.
+fn is_ruler(line: &str) -> bool {
+    line.contains(['-', '=']) && line.bytes().all(|byte| b"-=:+| \t".contains(&byte))
+}
+
+/// Removes the bold, italic and code marks around a cell, and the escape of an underscore.
+fn without_markup(mut cell: &str) -> String {
+    let inside = |cell, mark| str::strip_prefix(cell, mark).and_then(|rest| rest.strip_suffix(mark));
+    while let Some(inner) = ["*", "`", "__"].into_iter().find_map(|mark| inside(cell, mark)) {
+        cell = inner.trim();
+    }
+    cell.replace("\\_", "_")
 }
 
 /// Trims a cell, and removes the quotes that the CSV reader keeps when a space precedes them.
