@@ -131,3 +131,11 @@ def test_the_earlier_mapping_stays_and_warns_once_where_it_differs(interval, opt
             own.produce(client, "orders", b"v", key)
     assert len(caught) == count
     assert "hash" in options or client.sent[0] == {0: 6, 10: 17}[interval]
+
+
+def test_the_assignor_names_the_release_that_it_needs(monkeypatch):
+    import podstripe.kafka
+
+    monkeypatch.delattr("kafka.coordinator.assignors.abstract.ConsumerProtocolAssignment")
+    with pytest.raises(ImportError, match="kafka-python>=3"):
+        podstripe.kafka.CanaryAssignor  # noqa: B018

@@ -50,6 +50,8 @@ class _ClientCalls:
         `client` is `"kafka-python"`, `"confluent-kafka"` or `"aiokafka"`, and `call` is `"create_topics"` or
         `"create_partitions"`. kafka-python also supports `"alter_partition_reassignments"`.
 
+        `"kafka-python"` means kafka-python 3 or later. Release 2 takes other arguments.
+
         For a topics file, `"create_topics"` has only the new topics, and `"create_partitions"` only those that grow.
 
         >>> import podstripe

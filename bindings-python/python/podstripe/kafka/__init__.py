@@ -10,9 +10,10 @@
 
 `apply` executes a plan, `deploy` runs a canary deployment, and `probe` tests the canary brokers as a client. `enforce`
 keeps new topics under the rules. `publish` stores the pods and rules in the cluster, where all of these find them.
-These five need kafka-python. docs/python.md has examples.
+These five need kafka-python 3. docs/python.md has examples.
 
-`CanaryPartitioner` and `CanaryAssignor` are for producers and consumers; see docs/clients.md.
+`CanaryPartitioner` and `CanaryAssignor` are for producers and consumers; see docs/clients.md. The assignor needs
+kafka-python 3.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ from typing import TYPE_CHECKING, Any, Literal, cast
 from .. import _native, _reads
 from ._admin import Admin, AdminLike, ConfluentAdmin, ConfluentConsumer
 from ._execute.error import ExecutionError, LeaseError
-from ._internals import require
+from ._internals import require, require_assignors
 from ._reader import Reader, write_rates_in
 
 if TYPE_CHECKING:
@@ -81,8 +82,8 @@ _NEED_KAFKA_PYTHON = {
 def __getattr__(name: str) -> Any:
     """Imports on first use, because a cluster can be read without kafka-python."""
     if name in _NEED_KAFKA_PYTHON:
-        if not name.startswith("Canary") and find_spec("kafka") is not None:
-            require()
+        if name != "CanaryPartitioner" and find_spec("kafka") is not None:
+            (require_assignors if name == "CanaryAssignor" else require)()
         return getattr(import_module(_NEED_KAFKA_PYTHON[name], __name__), name)
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
 

@@ -61,6 +61,11 @@ def _check(owner: Any, what: str, names: tuple[str, ...]) -> None:
             raise _unsupported(f"{what}.{name}") from error
 
 
+def require_assignors() -> None:
+    """Raises `ImportError` unless kafka-python has the assignor interface of release 3."""
+    _find("kafka.coordinator.assignors.abstract", "ConsumerProtocolAssignment")
+
+
 @cache
 def require() -> None:
     """Raises `ImportError` unless kafka-python has every interface that this module uses. Opens no connection."""
