@@ -55,3 +55,31 @@ def test_the_name_of_a_file_is_said_to_be_one(name: str) -> None:
             call(name)
     with pytest.raises(podstripe.UnexpectedFormatError, match="pods: this is probably a file name"):
         podstripe.read_brokers(BROKERS, pods=name)
+
+
+@pytest.mark.parametrize("name", ["cluster.json", "my files/all topics.yaml"])
+@pytest.mark.parametrize(
+    "call",
+    [
+        podstripe.load,
+        podstripe.parse,
+        podstripe.read_brokers,
+        lambda name: podstripe.load([1, 2], pods=name),
+        lambda name: podstripe.load([1, 2], log_dirs=name),
+        lambda name: podstripe.load([1, 2], groups=name),
+        lambda name: podstripe.load([1, 2], voters=name),
+        lambda name: podstripe.load([1, 2]).validate(name),
+        lambda name: podstripe.load([1, 2]).create_step(name),
+        lambda name: podstripe.load([1, 2]).place(name),
+        lambda name: podstripe.place([1, 2], [name]),
+    ],
+)
+def test_the_name_of_a_file_gets_the_advice_to_pass_a_path(call, name: str) -> None:
+    with pytest.raises(podstripe.UnexpectedFormatError) as raised:
+        call(name)
+    assert str(raised.value).endswith(f'contents; pass pathlib.Path("{name}") to read the file')
+
+
+@pytest.mark.parametrize("ids", [[1, 2, 3], (1, 2, 3), {3, 1, 2}, range(1, 4), "[1,\n 2, 3]"])
+def test_a_list_of_ids_is_read_as_its_text(ids) -> None:
+    assert podstripe.load(ids).to_json() == podstripe.load("1,2,3").to_json()

@@ -8,6 +8,9 @@ from typing import Any, cast
 from ._deprecated import Numbers, snake_case
 from ._results.enums import ErrorCode
 
+READ_FILE = "; read the file first"
+"""The core's advice for a file name in place of a file's contents."""
+
 
 class PlacementError(ValueError):
     """A failed call. Match on the class or `code`; show `str(error)` to the user."""
@@ -24,7 +27,11 @@ class PlacementError(ValueError):
         super().__init__(details, message, field)
 
     def __str__(self) -> str:
-        return str(self.args[1])
+        message = str(self.args[1])
+        if message.endswith(READ_FILE):
+            name = self.value if self.value and self.value.startswith('"') else "name"
+            return f"{message.removesuffix(READ_FILE)}; pass pathlib.Path({name}) to read the file"
+        return message
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({str(self)!r})"

@@ -11,7 +11,7 @@
 
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
-use super::text::{Line, Skipped};
+use super::text::{Line, Skipped, or_file_name};
 use crate::{
     error::{Error, ErrorCode},
     limits::MAX_TEXT_BYTES,
@@ -63,7 +63,7 @@ pub(crate) fn group_members(
         let what = format_args!(
             "{source}: neither JSON nor the table of kafka-consumer-groups --describe --members --verbose"
         );
-        return Err(Error::new(ErrorCode::ParseError, what).with_field(source));
+        return Err(or_file_name(source, text, Error::new(ErrorCode::ParseError, what).with_field(source)));
     }
     skipped.note(notes);
     notes.push(Note::new(

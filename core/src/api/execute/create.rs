@@ -22,7 +22,7 @@ use crate::{
     },
     error::{Error, listed},
     execute::{ClusterAction, Remaining, StepStatus, requests_for},
-    formats::{is_placement, placement_details_from},
+    formats::{is_placement, or_file_name, placement_details_from},
     sorting::CollectByInsertion as _,
     state::{Published, sort_rows},
     value::{Top, Value},
@@ -73,7 +73,10 @@ pub(crate) fn create_step(cluster: &ClusterModel<'_>, request: &Value) -> Result
     SIGNATURE.open(request, |object| {
         let field = object.required("placement", "a result of place")?;
         let parsed = match field.value() {
-            Value::Text(text) => Some(Value::from_json(&field.path(), text)?),
+            Value::Text(text) => {
+                let source = field.path();
+                Some(Value::from_json(&source, text).map_err(|error| or_file_name(&source, text, error))?)
+            }
             _ => None,
         };
         let placement = parsed.as_ref().unwrap_or(field.value());

@@ -25,7 +25,8 @@ use crate::{
         records::{broker_id_key, name_from},
         server_properties::server_properties,
         text::{
-            invalid, is_file_name, is_yaml, kind_of_json, kind_of_text, needs_full_entry,
+            file_name_error, invalid, is_file_name, is_yaml, kind_of_json, kind_of_text, needs_full_entry,
+            or_file_name,
             table::{POD, RACK, Table},
             unexpected,
         },
@@ -47,6 +48,9 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
 
 /// Like [`parse_name_map`], and also returns the other facts in an input that lists brokers.
 pub(crate) fn read_labels(source: &str, text: &str) -> Result<(Labels, ClusterFacts<'static>), Error> {
+    if is_file_name(text) {
+        return Err(file_name_error(source, text));
+    }
     labels_and_facts(source, text).or_else(|first| {
         let Some(json) = as_last_resort(source, text) else { return Err(first) };
         json.and_then(|json| labels_and_facts(source, &json)).map_err(|error| likelier(text, first, error))
@@ -59,7 +63,7 @@ pub(super) fn read_json_labels(source: &str, text: &str) -> Result<(Labels, Clus
         return with_labels(source, read_snapshot(source, text)?);
     }
     if !opens_json(checked_text(source, text, MAX_JSON_BYTES)?.trim_start()) {
-        return Err(needs_full_entry(source, kind_of_text(text)));
+        return Err(or_file_name(source, text, needs_full_entry(source, kind_of_text(text))));
     }
     Ok((labels_in(source, text)?, ClusterFacts::default()))
 }
@@ -99,7 +103,7 @@ pub(super) fn labels_in(source: &str, text: &str) -> Result<Labels, Error> {
         return Ok(by_name(pods));
     }
     let value = Value::from_json(source, text).map_err(|error| {
-        if is_file_name(plain) || is_yaml(plain) {
+        if is_yaml(plain) {
             unexpected(source, kind_of_text(plain), expected)
         } else if let Some(header) = unknown_header(plain) {
             let (column, header) = (column_of(source).0, quoted(header));

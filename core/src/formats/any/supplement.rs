@@ -8,7 +8,7 @@ use crate::{
         configs::ConfigsReader,
         metadata_quorum::QuorumReader,
         records::add_configs,
-        text::{Line, as_printed, is_prompt, kind_of_text, unexpected},
+        text::{Line, as_printed, is_prompt, kind_of_text, or_file_name, unexpected},
     },
     limits::MAX_TEXT_BYTES,
     state::{ClusterFacts, Snapshot},
@@ -64,5 +64,7 @@ impl Supplement {
 pub(super) fn read_quorum(source: &str, text: &str) -> Result<ClusterFacts<'static>, Error> {
     let found = Supplement::take(source, text)?.filter(|found| found.facts.snapshot.quorum.is_some());
     let expected = "the ids of the voters, or the output of kafka-metadata-quorum describe";
-    found.map(|found| found.facts).ok_or_else(|| unexpected(source, kind_of_text(text), expected))
+    found
+        .map(|found| found.facts)
+        .ok_or_else(|| or_file_name(source, text, unexpected(source, kind_of_text(text), expected)))
 }

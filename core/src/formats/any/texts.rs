@@ -25,7 +25,7 @@ use crate::{
         server_properties::server_properties,
         text::{
             Format, Joined, SERVER_PROPERTIES, Wanted, as_printed, json_alone, kind_of_text,
-            needs_full_entry, outputs, read_as, refused, table::Table,
+            needs_full_entry, or_file_name, outputs, read_as, refused, table::Table,
         },
         topicctl, topics_to_move,
     },
@@ -40,8 +40,8 @@ pub(crate) fn read_text(source: &str, text: &str, hints: Hints) -> Result<Input,
     let input = read(text).or_else(|first| {
         let Some(json) = as_last_resort(source, text) else { return Err(first) };
         json.and_then(|json| read(&json)).map_err(|error| likelier(text, first, error))
-    })?;
-    with_valid_brokers(source, input, hints)
+    });
+    with_valid_brokers(source, input.map_err(|error| or_file_name(source, text, error))?, hints)
 }
 
 /// Like [`read_text`], for only a snapshot, a pod map, or JSON that a client has written.
@@ -56,7 +56,8 @@ pub(super) fn read_json_text(source: &str, text: &str, hints: Hints) -> Result<I
             input = read_json(source, text, format, hints)?;
         }
         input.ok_or_else(|| {
-            syntax_error(source, text).unwrap_or_else(|| needs_full_entry(source, kind_of_text(text)))
+            syntax_error(source, text)
+                .unwrap_or_else(|| or_file_name(source, text, needs_full_entry(source, kind_of_text(text))))
         })?
     };
     with_valid_brokers(source, input.with_part(source, hints)?, hints)
@@ -112,6 +113,15 @@ fn detect(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
         && let Some(input) = with_outputs(source, text, hints)?
     {
         return Ok(input);
+    }
+    if hints.format.is_none()
+        && hints.part.is_none()
+        && let Some(ids) = text.trim().strip_prefix('[').and_then(|rest| rest.strip_suffix(']'))
+        && ids.bytes().all(|byte| byte.is_ascii_digit() || b", \r\n\t".contains(&byte))
+        && !ids.trim().is_empty()
+    {
+        // A list of ids in JSON.
+        return detect(source, &ids.split_whitespace().collect::<Vec<_>>().join(" "), hints);
     }
     let (format, mut notes) = (hints.format.or_else(|| Format::of(text)), Vec::new());
     let input = read_format(source, text, format, hints, &mut notes)?;

@@ -1,6 +1,6 @@
 //! Passes a field of a request to the reader of texts or to that of plain data.
 
-use alloc::borrow::Cow;
+use alloc::{borrow::Cow, string::ToString as _};
 
 use super::{
     data::{Shape, is_input, read_data},
@@ -10,8 +10,8 @@ use super::{
 };
 use crate::{
     error::Error,
-    formats::text::{Format, is_server_properties},
-    limits::MAX_TEXT_BYTES,
+    formats::text::{Format, Joined, is_server_properties, or_file_name},
+    limits::{MAX_BROKERS, MAX_TEXT_BYTES},
     state::Part,
     value::{Field, ToJson as _, Value, opens_json},
 };
@@ -38,9 +38,13 @@ pub(super) fn read_input_with(
         None if hints.part == Some(Part::Groups)
             && matches!(value, Value::Text(text) if !opens_json(text) && !is_cluster(value)) =>
         {
-            return read_data(field, None, hints);
+            let text = field.text("the text", MAX_TEXT_BYTES)?;
+            return read_data(field, None, hints).map_err(|error| or_file_name(&source, text, error));
         }
         None if matches!(value, Value::Text(_)) => field.text("the text", MAX_TEXT_BYTES)?.into(),
+        None if hints.part.is_none() && is_id_list(value) => {
+            Joined(&field.ids_in_any_order("broker ids", MAX_BROKERS)?, ",").to_string().into()
+        }
         None if !is_data && hints.part.is_none() => field.text("the input", MAX_TEXT_BYTES)?.into(),
         None => match Shape::of(value) {
             shape if (shape.is_some() || hints.part.is_some()) && !is_file(value, shape, hints) => {
@@ -50,6 +54,10 @@ pub(super) fn read_input_with(
         },
     };
     read_text(&source, &text, hints)
+}
+
+fn is_id_list(value: &Value) -> bool {
+    matches!(value, Value::List(items) | Value::Set(items) if matches!(items.first(), Some(Value::Int(_))))
 }
 
 /// Returns whether data is a decoded file that only the parser of its format reads.

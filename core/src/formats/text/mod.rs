@@ -42,15 +42,17 @@ pub(super) use detect::{
 pub(crate) use error::refused;
 pub(super) use error::{invalid, listed_twice, shown_line};
 pub use format::Format;
-pub(super) use joined::Joined;
+pub(crate) use joined::Joined;
 pub(crate) use json_file::own_json;
 pub(super) use json_file::{
     Wanted, check_kind, error_at, json_alone, note_skipped, only_piece, read_as, read_json, value_of,
 };
 pub(super) use json_pieces::{Piece, json_pieces};
 pub(super) use line::{Line, Skipped, broker_ids};
+pub(crate) use other_kind::or_file_name;
 pub(super) use other_kind::{
-    SERVER_PROPERTIES, is_file_name, kind_of_json, kind_of_text, needs_full_entry, no_such_line, unexpected,
+    SERVER_PROPERTIES, file_name_error, is_file_name, kind_of_json, kind_of_text, needs_full_entry,
+    no_such_line, unexpected,
 };
 pub(super) use other_tools::{is_node_pool_heading, is_yaml};
 pub(super) use outputs::{Output, is_prompt, outputs};

@@ -8,14 +8,34 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
-    value::{Value, opens_json},
+    value::{Value, opens_json, quoted},
 };
 
 /// The description of `server.properties` files, which have no [`Format`] of their own.
 pub(crate) const SERVER_PROPERTIES: &str = "Kafka's server.properties";
 
+const FILE_NAME: &str = "probably a file name instead of the file's contents";
+/// Python's `_errors.py` recognizes this advice, and shows how to pass a path instead.
+const READ_FILE: &str = "read the file first";
+/// A name with one of these suffixes is that of a file even if it has spaces.
+const SUFFIXES: [&str; 9] = [".json", ".yaml", ".yml", ".txt", ".csv", ".tsv", ".toml", ".properties", ".gz"];
+
+/// Returns the error for the name of a file in place of its contents.
+pub(crate) fn file_name_error(source: &str, name: &str) -> Error {
+    let what = format_args!("this is {FILE_NAME}; {READ_FILE}");
+    refused(source, ErrorCode::UnexpectedFormat, what, &quoted(name.trim()))
+}
+
+/// Returns a reader's error, or that for a file name if the text is one.
+pub(crate) fn or_file_name(source: &str, text: &str, error: Error) -> Error {
+    if is_file_name(text) { file_name_error(source, text) } else { error }
+}
+
 /// The error that a text is of another kind.
 pub(crate) fn unexpected(source: &str, kind: &str, expected: &str) -> Error {
+    if kind == FILE_NAME {
+        return file_name_error(source, "").with_value(&kind);
+    }
     let what = format_args!("this is {kind}; expected {expected}");
     refused(source, ErrorCode::UnexpectedFormat, what, &kind)
 }
@@ -48,11 +68,7 @@ pub(crate) fn kind_of_text(text: &str) -> &'static str {
     let known =
         Format::of(text).filter(|format| *format != Format::Topicctl || opens_json(text)).map(Format::what);
     let known = known.or_else(|| unread_json(text)).or_else(|| output_of(text));
-    known.unwrap_or(if is_file_name(text) {
-        "probably a file name instead of the file's contents"
-    } else {
-        "an unrecognized format"
-    })
+    known.unwrap_or(if is_file_name(text) { FILE_NAME } else { "an unrecognized format" })
 }
 
 /// Whether a text is one word that ends as names of files do: `brokers.txt`, `/tmp/plan`.
@@ -64,6 +80,11 @@ pub(crate) fn is_file_name(text: &str) -> bool {
             && (1..=5).contains(&ending.len())
             && ending.bytes().all(|letter| letter.is_ascii_alphanumeric())
     });
-    let is_word = !text.contains(char::is_whitespace) && !text.contains(['{', '[', '"', ',']);
+    let may_have_spaces = SUFFIXES.iter().any(|suffix| name.ends_with(suffix))
+        && !text.contains(": ")
+        && !text.starts_with(['-', '!', '#']);
+    let is_separator =
+        |it: char| it.is_whitespace() && !(may_have_spaces && it == ' ') || "{[\",".contains(it);
+    let is_word = !text.contains(is_separator);
     is_word && !name.is_empty() && (has_ending || name.len() < text.len())
 }

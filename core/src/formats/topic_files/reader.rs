@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
-    formats::text::{Joined, as_printed, refused},
+    formats::text::{Joined, as_printed, file_name_error, is_file_name, refused},
     limits::{MAX_NAME_BYTES, MAX_TOPIC_FILE_BYTES, MAX_TOPICS},
     state::{DesiredTopic, name_fault},
     value::{Field, Note, NoteCode, Top, Value, brief, checked_text, opens_json, quoted},
@@ -74,7 +74,9 @@ impl TopicFiles {
     /// Returns whether a value is a file, as text or decoded, and not a topic of a request.
     pub(crate) fn is_file(value: &Value) -> bool {
         match value {
-            Value::Text(text) => text.trim().is_empty() || text.contains([':', '\n', '[', '{']),
+            Value::Text(text) => {
+                text.trim().is_empty() || text.contains([':', '\n', '[', '{']) || is_path(text)
+            }
             _ => ["kind", "meta", "items", "topics", "pathInFolder"]
                 .iter()
                 .any(|name| value.at(name).is_some()),
@@ -84,6 +86,9 @@ impl TopicFiles {
     /// Reads a file: its text, its decoded data, or `{pathInFolder, text}`.
     pub(crate) fn read(&mut self, field: &Field<'_>) -> Result<Vec<DesiredTopic>, Error> {
         if let Value::Text(text) = field.value() {
+            if is_file_name(text) {
+                return Err(file_name_error(&field.path(), text));
+            }
             self.read_text(&field.path(), text, None)?;
         } else if field.value().at("pathInFolder").is_some() {
             let file = field.object("a file of a folder", &["pathInFolder", "text"])?;
@@ -310,6 +315,11 @@ impl TopicFiles {
         };
         Ok(lists.into_iter().filter_map(note).collect())
     }
+}
+
+/// Returns whether a text is rather the path of a topics file or folder than the name of a topic, which may have dots.
+fn is_path(text: &str) -> bool {
+    text.contains('/') || [".yaml", ".yml", ".json"].iter().any(|suffix| text.ends_with(suffix))
 }
 
 /// Returns whether an item of a list is a document of its own.
