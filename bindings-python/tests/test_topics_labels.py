@@ -78,7 +78,7 @@ def test_two_spellings_of_a_count_must_agree(names, values):
         ("options: [retention.ms=1000]", {}),
         ("properties: {retention: 7d}", {}),
         ("confluent.key.schema.validation: true", {}),
-        ("replicaAssignment: [[1, 2, 3]]", {}),
+        ("replicaLayout: [[1, 2, 3]]", {}),
         ("partitons: 12", {}),
         ("teamPrefix: shop", {}),
         ("retention: 30d", WEEK),

@@ -76,7 +76,7 @@ def test_kubectl_and_topicctl_read_yaml_1_1(typed, value):
     ("text", "words"),
     [
         ("- {name: a, partitons: 6}", "partitons: .* did you mean partitions"),
-        ("- {name: a, replica_assignment: [[1]]}", "did you mean replicationFactor"),
+        ("- {name: a, replica_lists: [[1]]}", "write replicaAssignment"),
         ("- {name: a, retention: 7d}", "retention: .* did you mean retention.ms"),
         ("- {name: a, compacted: true}", "did you mean cleanup.policy"),
         ("- {name: a, confg: {x: 1}}", "under configs"),

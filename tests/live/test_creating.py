@@ -166,6 +166,18 @@ def test_a_file_is_the_desired_state(shell, admin):
         delete_many(shell, admin, [name for name in admin.list_topics() if name[0] in "tu"])
 
 
+def test_a_topic_is_created_and_grown_with_its_own_lists(shell):
+    def shown():
+        rows = [row for it in snapshot(shell)["topics"] if it["name"] == "pinned" for row in it["partitions"]]
+        return [row["replicas"] for row in rows]
+
+    for lists in ([[2, 1], [2, 3]], [[2, 1], [2, 3], [3, 1]]):
+        (shell.folder / "topics.json").write_text(json.dumps([{"name": "pinned", "replicaAssignment": lists}]))
+        shell(PLACE)
+        assert "done" in shell(APPLY)
+        until("the lists are shown", lambda lists=lists: shown() == lists)
+
+
 @pytest.mark.slow
 def test_a_file_that_exceeds_one_request_is_created(shell, admin):
     names = "segment.ms retention.ms retention.bytes flush.ms flush.messages delete.retention.ms file.delete.delay.ms"

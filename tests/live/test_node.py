@@ -154,3 +154,16 @@ def test_create_follows_the_published_rule_and_reports_each_topic(shell, client)
     if client == KAFKAJS:
         _, unread = run(["place", {"topics": [topic("blind")]}], ["create"], consumer=False)
         assert unread["thrown"]["code"] == "RULE_UNKNOWN" and "blind" not in topics(shell)
+
+
+def test_create_uses_a_topics_own_lists(shell):
+    lists = [[2, 1], [2, 3]]
+    wanted = {"topics": [{"name": "own-lists", "replicaAssignment": lists}]}
+    _, created = in_node(CURRENT, shell.cluster.bootstrap, ["place", wanted], ["create"])
+    assert statuses(created) == ["created"]
+
+    def shown():
+        rows = [row for it in snapshot(shell)["topics"] if it["name"] == "own-lists" for row in it["partitions"]]
+        return [row["replicas"] for row in rows]
+
+    until("the lists are shown", lambda: shown() == lists)

@@ -48,7 +48,10 @@ class Topic:
     """A topic to place. To add partitions, set `start_partition` to the current count, and either `partitions` to the
     number to add or `total_partitions` to the final count. A cluster supplies that start and the replication factor.
 
-    `configs` apply to a new topic. `expected_bytes` is the size of one copy of the whole topic, such as "500GB"."""
+    `configs` apply to a new topic. `expected_bytes` is the size of one copy of the whole topic, such as "500GB".
+
+    `replica_assignment` gives the brokers of each new partition, preferred leader first: `[[1, 2], [2, 3]]`,
+    `{0: [1, 2], 1: [2, 3]}` or `"1:2,2:3"`. The counts follow from it, and it is checked like any placement."""
 
     name: str
     partitions: int | None = None
@@ -57,6 +60,9 @@ class Topic:
     total_partitions: int | None = None
     configs: Mapping[str, str | int | float | bool | Sequence[str]] | None = field(default=None, hash=False)
     expected_bytes: int | str | None = None
+    replica_assignment: Sequence[Sequence[int]] | Mapping[int, Sequence[int]] | str | None = field(
+        default=None, hash=False
+    )
 
 
 @with_added_fields

@@ -22,6 +22,9 @@ pub struct DesiredTopic {
     pub configs: Vec<(String, String)>,
     /// The expected size of one copy of the whole topic, in bytes.
     pub expected_bytes: Option<u64>,
+    /// The replicas of each partition, preferred leader first, or `None` to let the placer choose. Both counts follow
+    /// from them.
+    pub replica_assignment: Option<Vec<Vec<BrokerId>>>,
 }
 
 impl DesiredTopic {
@@ -34,12 +37,14 @@ impl DesiredTopic {
             replication_factor: None,
             configs: Vec::new(),
             expected_bytes: None,
+            replica_assignment: None,
         }
     }
 
     setter!(const fn with_partitions, partitions: Some(i32));
     setter!(const fn with_replication_factor, replication_factor: Some(i16));
     setter!(const fn with_expected_bytes, expected_bytes: Some(u64));
+    setter!(fn with_replica_assignment, replica_assignment: Some(Vec<Vec<BrokerId>>));
 
     /// Sets a config.
     #[must_use]
@@ -103,7 +108,8 @@ pub struct PlacementDetails {
     topics: Vec<(String, Details)>,
     /// Whether the plan only creates partitions.
     pub(crate) is_creation: bool,
-    /// Whether it was made from topics files. Any replicas within the rules then serve as well as the planned ones.
+    /// Whether it was made from topics files, and no topic has a manual assignment. Any replicas within the rules then
+    /// serve as well as the planned ones.
     pub(crate) is_desired_state: bool,
     /// The cluster that the plan was made for.
     pub(crate) cluster_id: Option<String>,

@@ -76,3 +76,14 @@ fn brokers_and_pods_as_values_equal_those_as_text() {
     let twice = ClusterModel::from_brokers([1, 1].map(Broker::new));
     assert_eq!(twice.unwrap_err().code(), ErrorCode::InvalidRequest);
 }
+
+#[test]
+fn a_desired_topic_may_bring_its_own_lists() {
+    let request = Value::from_json("request", r#"{"inputs": [[1, 2, 3]]}"#).unwrap();
+    let cluster = ClusterModel::from_value(&request).unwrap();
+    let topic = DesiredTopic::new("t").with_replica_assignment(vec![vec![3, 1], vec![3, 2]]);
+    let place = |topic| cluster.place(&PlaceOptions::default().seed(1).desired([topic]));
+    assert_eq!(place(topic.clone()).unwrap().to_replica_assignment(None).unwrap(), "3:1,3:2");
+    let error = place(topic.with_partitions(3)).unwrap_err();
+    assert!(error.message().contains("partition count of 2, but the topic states 3"), "{error}");
+}

@@ -4,13 +4,15 @@ use alloc::{collections::BTreeSet, vec::Vec};
 
 use crate::{
     analysis::{
-        self, DiskLimits, InputFindings, PlannedTopic, PodDisks, Preflight, WhatIfChoices, largest_factor,
+        self, DiskLimits, Finding, InputFindings, Judge, Known, PlannedTopic, PodDisks, Preflight, Proposal,
+        Review, WhatIfChoices, largest_factor,
     },
     api::{
         model::{
             cluster::ClusterModel,
             options::{DISK_PERCENT, FLAG, Kind, WHAT_IF, options},
         },
+        placement::manual::manual_topic_in,
         request::{adapter::adapter, declared::Signature, parts},
     },
     error::{Error, ErrorCode},
@@ -18,7 +20,7 @@ use crate::{
     limits::MAX_TOPICS,
     planning::{place::checks::check_unique, ruled_cluster::RuledCluster},
     setter::setter,
-    state::{ClusterState, Coverage, LogDirs, NO_SIZES, Part},
+    state::{ClusterState, Coverage, LogDirs, NO_SIZES, Part, PlacementDetails, Row},
     value::{Field, Note, Value},
 };
 
@@ -97,6 +99,10 @@ impl ClusterModel<'_> {
             Ok(analysis::preflight::spare::partial_spares(judge, &found.replication_factors))
         })?;
         found.findings.extend(spares);
+        // Conflicting rules are already a finding.
+        if let Ok(findings) = ruled.judged(|judge| manual_findings(&options.topics, judge)) {
+            found.findings.extend(findings);
+        }
         Ok(found)
     }
 
@@ -161,8 +167,16 @@ adapter! {
 fn topics_from(field: &Field<'_>) -> Result<Vec<PlannedTopic>, Error> {
     let mut topics = Vec::new();
     for topic in field.list("topics", MAX_TOPICS)? {
-        let object = topic.object("a topic", &["name", "partitions", "replicationFactor"])?;
+        let object =
+            topic.object("a topic", &["name", "partitions", "replicationFactor", "replicaAssignment"])?;
         let name = topic_name(&object.required("name", "the topic's name")?)?;
+        if let Some((request, lists)) = manual_topic_in(&object, name)? {
+            let partitions = lists.partitions().len().try_into().unwrap_or(u32::MAX);
+            let planned =
+                PlannedTopic::new(name, partitions, request.replication_factor.unsigned_abs().into());
+            topics.push(PlannedTopic { manual: Some(lists), ..planned });
+            continue;
+        }
         let partitions = object.optional_number("partitions", i32::MAX, ErrorCode::InvalidPartitions)?;
         let outside = ErrorCode::InvalidReplicationFactor;
         let factor = object.optional_number("replicationFactor", i16::MAX.into(), outside)?;
@@ -173,6 +187,25 @@ fn topics_from(field: &Field<'_>) -> Result<Vec<PlannedTopic>, Error> {
     }
     check_unique(topics.iter().map(|topic: &PlannedTopic| topic.name.as_str()))?;
     Ok(topics)
+}
+
+/// Returns what the check of a placement finds about the topics that have their own replica lists.
+fn manual_findings(topics: &[PlannedTopic], judge: &Judge<'_>) -> Result<Vec<Finding>, Error> {
+    let mut rows = Vec::new();
+    for topic in topics {
+        for ((_, replicas), partition) in topic.manual.iter().flat_map(|lists| lists.partitions()).zip(0..) {
+            rows.push(Row { topic: &topic.name, partition, replicas, log_dirs: None, removing: 0 });
+        }
+    }
+    if rows.is_empty() {
+        return Ok(Vec::new());
+    }
+    let known = Known { judge: Some(judge), ..Known::default() };
+    let mut findings =
+        Review::of(Proposal::new(&rows, &PlacementDetails::new(Vec::new(), true)), &known)?.findings;
+    // The rest of the preflight check reports on the brokers and rules.
+    findings.retain(|finding| finding.topic.is_some());
+    Ok(findings)
 }
 
 /// How many replication factors are checked at most.

@@ -12,14 +12,16 @@ use super::{
 use crate::{
     analysis::{Proposal, sizes_or_directories},
     api::{model::cluster::ClusterModel, plan_checks::validate::Validation, request::place::partitions_in},
+    cluster::Cluster,
     error::{Error, ErrorCode},
     formats::{expected_bytes_in, is_cluster, refused, topic_name},
     planning::place::{
         balanced::{Loaded, place_balanced},
+        manual::ManualTopics,
         report::PlacementCheck,
         request::{Partitions, PlaceRequest},
         result::Placement,
-        run::place,
+        run::{place, place_beside},
         warning::WarningKind,
     },
     state::{ClusterState, NO_SIZES},
@@ -42,17 +44,18 @@ impl PlaceRequest {
     /// topics does not need.
     ///
     /// # Errors
-    /// Returns the errors of [`from_value`](Self::from_value), or a format error. `balance` and configs are errors,
-    /// because this type cannot hold them; use [`place_input`].
+    /// Returns the errors of [`from_value`](Self::from_value), or a format error. `balance`, configs and replica
+    /// lists are errors, because this type cannot hold them; use [`place_input`].
     pub fn from_input(value: &Value) -> Result<Self, Error> {
         let base = ClusterModel::default();
-        let (request, fitted) = match base.read_placement(&PLACE, value)? {
+        let Prepared { request, fitted, .. } = match base.read_placement(&PLACE, value)? {
             Asked::Plain(request) => return Ok(request),
             Asked::OnCluster(asked) => asked.0.prepare(&asked.1)?.for_kafka(&asked.1, "this request")?,
         };
-        match fitted.topics.iter().find(|topic| !topic.configs.is_empty()) {
+        match fitted.topics.iter().find(|topic| !topic.configs.is_empty() || topic.manual.is_some()) {
             Some(topic) => {
-                let what = "this request cannot hold configs; use place_input";
+                let held = if topic.manual.is_some() { "replica lists" } else { "configs" };
+                let what = format_args!("this request cannot hold {held}; use place_input");
                 Err(refused("topics", ErrorCode::InvalidRequest, what, &topic.request.name))
             }
             None => Ok(request),
@@ -73,16 +76,22 @@ impl ClusterModel<'_> {
     }
 
     fn place_using(&self, options: &PlaceOptions, placers: Placers) -> Result<Placement, Error> {
-        let Prepared { request, fitted, unplaceable } = self.prepare_using(options, placers)?;
+        let Prepared { request, fitted, manual, unplaceable } = self.prepare_using(options, placers)?;
         let placed = if options.balance {
-            self.balanced(&request, &fitted.topics, options, placers)
+            self.balanced(&request, &manual, &fitted.topics, options, placers)
         } else {
-            place(&request)
+            place_beside(&request, &|index| manual.outcome(index))
         };
         // The index of a topic in the request is not that in its file.
         let mut placement = placed.map_err(|it| {
             if options.is_desired_state() && it.topic().is_some() { it.with_field("topics") } else { it }
         })?;
+        if !manual.is_empty() && !options.balance {
+            // The lists may use a stopped broker that the placer was not given.
+            let selection = options.selection();
+            let allowed = self.brokers().iter().filter(|broker| selection.allows(broker.id));
+            placement.brokers = Cluster::new(allowed.cloned().collect())?;
+        }
         for (index, error) in unplaceable {
             placement.topics.get_mut(index).into_iter().for_each(|topic| topic.outcome = Err(error.clone()));
         }
@@ -113,6 +122,7 @@ impl ClusterModel<'_> {
     fn balanced(
         &self,
         request: &PlaceRequest,
+        manual: &ManualTopics,
         topics: &[NewTopic],
         options: &PlaceOptions,
         placers: Placers,
@@ -133,6 +143,7 @@ impl ClusterModel<'_> {
             let rules = &self.cluster.rules;
             place_balanced(
                 request,
+                manual,
                 &known,
                 &options.selection(),
                 Loaded { judge, rules, current, sizes, totals, ledger, doubts },
@@ -155,7 +166,8 @@ impl ClusterModel<'_> {
         let has_options = options.balance
             || options.allow_protected_growth
             || !options.selection().is_all()
-            || details.configs().next().is_some();
+            || details.configs().next().is_some()
+            || placement.placed().any(|(_, topic)| topic.manual);
         if !has_more_facts && !has_options {
             return;
         }

@@ -2,7 +2,7 @@
 
 use super::{
     place_options::{EXPLAIN, PlaceOptions},
-    prepared::Asked,
+    prepared::{Asked, Prepared},
     wanted::Fitted,
 };
 use crate::{
@@ -22,8 +22,8 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` for `balance`, and the errors of [`place`](Self::place) and [`explain`](explain()).
     pub fn explain(&self, options: &PlaceOptions) -> Result<Explanation, Error> {
-        let (request, fitted) = self.prepare(options)?.for_kafka(options, "explain")?;
-        explained(&ExplainRequest::new(request), fitted)
+        let (request, fitted) = self.prepare_explain(options)?;
+        explained(&request, fitted)
     }
 
     pub(crate) fn explain_value(&self, request: &Value) -> Result<Explanation, Error> {
@@ -32,16 +32,30 @@ impl ClusterModel<'_> {
     }
 
     fn read_explain(&self, request: &Value) -> Result<(ExplainRequest, Fitted), Error> {
-        let (place, fitted) = match self.read_placement(&EXPLAIN, request)? {
-            Asked::Plain(request) => (request, Fitted::default()),
-            Asked::OnCluster(asked) => asked.0.prepare(&asked.1)?.for_kafka(&asked.1, "explain")?,
+        let (explain, fitted) = match self.read_placement(&EXPLAIN, request)? {
+            Asked::Plain(request) => (ExplainRequest::new(request), Fitted::default()),
+            Asked::OnCluster(asked) => asked.0.prepare_explain(&asked.1)?,
         };
-        Ok((ExplainRequest::new(place).with_resonance_of(request)?, fitted))
+        Ok((explain.with_resonance_of(request)?, fitted))
+    }
+
+    fn prepare_explain(&self, options: &PlaceOptions) -> Result<(ExplainRequest, Fitted), Error> {
+        let Prepared { request, mut fitted, manual, .. } =
+            self.prepare(options)?.for_kafka(options, "explain")?;
+        if !manual.is_empty() {
+            // Only the check of a placement finds the harm in a topic's own lists.
+            fitted.warnings = self.place(&PlaceOptions { best_of: None, ..options.clone() })?.warnings;
+        }
+        Ok((ExplainRequest { manual, ..ExplainRequest::new(request) }, fitted))
     }
 }
 
 fn explained(request: &ExplainRequest, fitted: Fitted) -> Result<Explanation, Error> {
     let mut explanation = explain(request)?;
+    if !request.manual.is_empty() {
+        // Those of the checked placement include the placer's.
+        explanation.warnings.clear();
+    }
     explanation.warnings.splice(..0, fitted.warnings);
     Ok(Explanation { notes: fitted.notes, ..explanation })
 }

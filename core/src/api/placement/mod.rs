@@ -7,6 +7,7 @@ pub(super) mod explain;
 pub(super) mod export;
 pub(super) mod flat;
 pub(super) mod generate;
+pub(super) mod manual;
 pub(super) mod place_options;
 pub(crate) mod placers;
 mod prepared;

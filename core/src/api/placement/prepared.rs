@@ -4,9 +4,10 @@ use alloc::{boxed::Box, vec::Vec};
 
 use super::{
     defaults::{Count, Defaults},
+    manual::check_brokers,
     place_options::PlaceOptions,
     placers::Placers,
-    wanted::{Fitted, Wanted, has_file},
+    wanted::{Fitted, NewTopic, Wanted, has_file},
 };
 use crate::{
     api::{
@@ -21,6 +22,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::{is_cluster, refused},
     planning::place::{
+        manual::ManualTopics,
         request::{Algorithm, BALANCED, OnError, PlaceRequest},
         selection::specs_within,
         warning::{PlacementWarning, WarningKind},
@@ -40,6 +42,7 @@ pub(super) enum Asked<'a> {
 pub(super) struct Prepared {
     pub(super) request: PlaceRequest,
     pub(super) fitted: Fitted,
+    pub(super) manual: ManualTopics,
     /// The indexes and errors of the topics that do not fit the selected brokers.
     pub(super) unplaceable: Vec<(usize, Error)>,
 }
@@ -134,11 +137,26 @@ impl ClusterModel<'_> {
             unknown.map(|note| PlacementWarning::new(WarningKind::RuleUnknown, note.message.clone()));
         fitted.warnings.splice(..0, unknown);
         notes.append(&mut fitted.notes);
-        let unplaceable = self.apply_selection(options, &mut request)?;
+        let manual = self.manual_topics(&fitted.topics, options)?;
+        let unplaceable = self.apply_selection(options, &manual, &mut request)?;
         if self.details.lacks(Fact::FencedBrokers) && !options.balance {
             notes.extend((placers.omit_stopped)(&mut request));
         }
-        Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, unplaceable })
+        Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, manual, unplaceable })
+    }
+
+    fn manual_topics(&self, topics: &[NewTopic], options: &PlaceOptions) -> Result<ManualTopics, Error> {
+        if topics.iter().all(|topic| topic.manual.is_none()) {
+            return Ok(ManualTopics::NONE);
+        }
+        let selection = options.selection();
+        self.cluster.judged(|judge| {
+            let checked = topics.iter().enumerate().map(|(index, topic)| {
+                let lists = topic.manual.as_ref()?;
+                Some(check_brokers(index, lists, judge, &selection).map(|()| lists.clone()))
+            });
+            Ok(ManualTopics(checked.collect()))
+        })
     }
 
     /// Returns the notes about the inputs that bear on a placement.
@@ -172,6 +190,7 @@ impl ClusterModel<'_> {
     fn apply_selection(
         &self,
         options: &PlaceOptions,
+        manual: &ManualTopics,
         request: &mut PlaceRequest,
     ) -> Result<Vec<(usize, Error)>, Error> {
         let (selection, mut errors) = (options.selection(), Vec::new());
@@ -186,6 +205,9 @@ impl ClusterModel<'_> {
             let is_usable = |broker: &Broker| broker.is_usable() || request.algorithm == Algorithm::Classic;
             let candidates = selection.candidates(judge, is_usable);
             for (index, topic) in request.topics.iter().enumerate() {
+                if manual.get(index).is_some() {
+                    continue;
+                }
                 match (specs_within(request, index, topic, judge, &candidates), request.errors) {
                     (Err(error), OnError::Fail) => return Err(error),
                     (outcome, _) => errors.extend(outcome.err().map(|error| (index, error))),
@@ -205,18 +227,17 @@ impl ClusterModel<'_> {
 }
 
 impl Prepared {
-    /// Returns the request for a caller that takes no more than that.
-    pub(super) fn for_kafka(
-        self,
-        options: &PlaceOptions,
-        caller: &str,
-    ) -> Result<(PlaceRequest, Fitted), Error> {
+    /// Rejects what a caller cannot do that runs only Kafka's placer.
+    pub(super) fn for_kafka(self, options: &PlaceOptions, caller: &str) -> Result<Self, Error> {
         if options.balance {
             let what =
                 format_args!("{caller} supports only Kafka's placer; use place, whose result shows the load");
             return Err(refused("balance", ErrorCode::InvalidRequest, what, &true));
         }
-        self.unplaceable.into_iter().next().map_or(Ok((self.request, self.fitted)), |(_, error)| Err(error))
+        match self.unplaceable.first() {
+            Some((_, error)) => Err(error.clone()),
+            None => Ok(self),
+        }
     }
 }
 

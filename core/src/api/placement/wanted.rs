@@ -2,7 +2,10 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::defaults::Defaults;
+use super::{
+    defaults::Defaults,
+    manual::{check_growth, lists_from, manual_topic_in},
+};
 use crate::{
     api::{
         model::cluster::ClusterModel,
@@ -12,14 +15,18 @@ use crate::{
     error::{Error, ErrorCode, listed, plural},
     formats::{TopicFiles, expected_bytes_in, new_configs_from, refused},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
+    placement::Assignment,
     planning::place::{
         desired::Comparison,
         request::{Partitions, TopicRequest},
         warning::{PlacementWarning, WarningKind},
     },
     spelling::Name,
-    state::{Coverage, DesiredTopic, TopicConfigs, TopicState, add_default_configs},
-    value::{Field, Note, Value, quoted},
+    state::{
+        Coverage, DesiredTopic, ManualCounts, TopicConfigs, TopicState, add_default_configs,
+        manual_assignment,
+    },
+    value::{Field, Note, Object, Value, quoted},
 };
 
 /// A topic of a call.
@@ -36,6 +43,8 @@ pub(crate) struct NewTopic {
     pub(super) request: TopicRequest,
     pub(super) configs: TopicConfigs,
     pub(super) expected_bytes: Option<u64>,
+    /// Its own replica lists. Once it is fitted, they are those of exactly the new partitions.
+    pub(super) manual: Option<Assignment>,
     has_default_partitions: bool,
     has_default_factor: bool,
 }
@@ -46,6 +55,7 @@ impl From<TopicRequest> for NewTopic {
             request,
             configs: Vec::new(),
             expected_bytes: None,
+            manual: None,
             has_default_partitions: false,
             has_default_factor: false,
         }
@@ -98,6 +108,14 @@ impl ClusterModel<'_> {
         let name = object.text("name", "the topic's name", MAX_NAME_BYTES)?;
         let start = object.optional_id("startPartition")?.unwrap_or(0);
         let grows = start > 0 || object.has("totalPartitions")?;
+        if let Some((request, lists)) = manual_topic_in(&object, name)? {
+            return Ok(NewTopic {
+                configs: self.configs_in(&object, &request, grows)?,
+                expected_bytes: expected_bytes_in(&object)?,
+                manual: Some(lists),
+                ..request.into()
+            });
+        }
         let lacks = |name| Ok::<_, Error>(object.get(name)?.is_none_or(|count| count.value().is_int(-1)));
         let (lacks_partitions, lacks_factor) = (lacks("partitions")? && !grows, lacks("replicationFactor")?);
         let existing = self.topic(name);
@@ -120,22 +138,34 @@ impl ClusterModel<'_> {
             }
             known => known.map_or_else(|| factor_in(&object), Ok)?,
         };
-        let configs =
-            object.get("configs")?.map(|configs| new_configs_from(&configs)).transpose()?.unwrap_or_default();
-        if !configs.is_empty() && (start > 0 || grows && self.topic(name).is_some()) {
-            let what =
-                format_args!("configs apply only to new topics; use kafka-configs for those that exist");
-            return Err(object.required("configs", "")?.error(ErrorCode::InvalidRequest, what));
-        }
         let request =
             TopicRequest { name: name.into(), partitions, replication_factor, start_partition: start };
         Ok(NewTopic {
+            configs: self.configs_in(&object, &request, grows)?,
             request,
-            configs,
             expected_bytes: expected_bytes_in(&object)?,
+            manual: None,
             has_default_partitions: default.is_some(),
             has_default_factor: lacks_factor && own.is_none(),
         })
+    }
+
+    fn configs_in(
+        &self,
+        topic: &Object<'_>,
+        request: &TopicRequest,
+        grows: bool,
+    ) -> Result<TopicConfigs, Error> {
+        let Some(field) = topic.get("configs")? else { return Ok(Vec::new()) };
+        let configs = new_configs_from(&field)?;
+        if !configs.is_empty()
+            && (request.start_partition > 0 || grows && self.topic(&request.name).is_some())
+        {
+            let what =
+                format_args!("configs apply only to new topics; use kafka-configs for those that exist");
+            return Err(field.error(ErrorCode::InvalidRequest, what));
+        }
+        Ok(configs)
     }
 
     /// Starts each topic that grows at its current partition count, and leaves out the desired ones that are complete.
@@ -161,6 +191,10 @@ impl ClusterModel<'_> {
                 }
                 None if is_total && self.topics().is_some() => absent.push(request.name.clone()),
                 _ => {}
+            }
+            if let Some(lists) = &mut topic.manual {
+                check_growth(request, lists, self.topic(&request.name))?;
+                *lists = lists_from(lists, request.start_partition);
             }
             fitted.topics.push(topic);
         }
@@ -205,16 +239,23 @@ impl ClusterModel<'_> {
     /// Returns the partitions that a topic lacks.
     fn missing_part_of(
         &self,
-        desired: DesiredTopic,
+        mut desired: DesiredTopic,
         defaults: Defaults<'_>,
         comparison: &mut Comparison,
     ) -> Result<Option<NewTopic>, Error> {
+        let manual = manual_of(&mut desired).map_err(|error| error.with_topic(&desired.name))?;
         if let Some(state) = self.topic(&desired.name) {
             let count = partition_count(state)?;
             comparison.add(&desired, state, count);
-            return Ok(desired.partitions.filter(|total| *total > count).map(|total| NewTopic {
+            let Some(total) = desired.partitions.filter(|total| *total > count) else { return Ok(None) };
+            let mut request = growth(state, Partitions::Total(total), count);
+            if let (Some(_), Some(factor)) = (&manual, desired.replication_factor) {
+                request.replication_factor = factor;
+            }
+            return Ok(Some(NewTopic {
                 expected_bytes: desired.expected_bytes,
-                ..growth(state, Partitions::Total(total), count).into()
+                manual: manual.map(|lists| lists_from(&lists, count)),
+                ..request.into()
             }));
         }
         let lacks = |field, what: &str| {
@@ -226,15 +267,27 @@ impl ClusterModel<'_> {
         let count = count.ok_or_else(|| lacks("defaultPartitions", "partition count"))?;
         let factor = desired.replication_factor.or(defaults.replication_factor());
         let factor = factor.ok_or_else(|| lacks("defaultReplicationFactor", "replication factor"))?;
-        let DesiredTopic { name, configs, expected_bytes, partitions, replication_factor } = desired;
+        let DesiredTopic { name, configs, expected_bytes, partitions, replication_factor, .. } = desired;
         Ok(Some(NewTopic {
             request: TopicRequest::new(name, count, factor),
             configs,
             expected_bytes,
+            manual,
             has_default_partitions: partitions.is_none(),
             has_default_factor: replication_factor.is_none(),
         }))
     }
+}
+
+/// Returns a topic's own replica lists, and sets the counts that follow from them.
+fn manual_of(desired: &mut DesiredTopic) -> Result<Option<Assignment>, Error> {
+    let Some(lists) = &desired.replica_assignment else { return Ok(None) };
+    let field = format!("{}", Name("replicaAssignment"));
+    let assignment = manual_assignment(&field, 0, lists)?;
+    let counts = ManualCounts::of(&field, &assignment, desired.partitions, desired.replication_factor)?;
+    desired.partitions = Some(counts.total);
+    desired.replication_factor = Some(counts.replication_factor);
+    Ok(Some(assignment))
 }
 
 /// Returns the request that adds partitions to a topic that has `count`.

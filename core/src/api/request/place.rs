@@ -41,9 +41,9 @@ pub(crate) const FULL_OPTIONS: [&str; 10] = [
     "clusterReplicationFactor",
 ];
 pub(crate) const FULL_SETTINGS: [&str; 2] = ["minInsyncReplicas", "kafkaVersion"];
-pub(crate) const FULL_TOPIC_FIELDS: [&str; 2] = ["configs", "expectedBytes"];
+pub(crate) const FULL_TOPIC_FIELDS: [&str; 3] = ["configs", "expectedBytes", "replicaAssignment"];
 
-pub(crate) const TOPIC_FIELDS: [&str; 7] = [
+pub(crate) const TOPIC_FIELDS: [&str; 8] = [
     "name",
     "partitions",
     "totalPartitions",
@@ -51,6 +51,7 @@ pub(crate) const TOPIC_FIELDS: [&str; 7] = [
     "startPartition",
     "configs",
     "expectedBytes",
+    "replicaAssignment",
 ];
 
 pub(crate) const BROKER_ORDERS: [(&str, BrokerOrder); 2] =

@@ -8,6 +8,7 @@
 //! | `shape` | which fields the records of a list have |
 //! | `plan` | a reassignment plan, also written |
 //! | `placed_rows` | a topic of a placement |
+//! | `replica_lists` | a topic's own replica lists |
 //! | `topics` | topics as they stand, from all of these |
 //! | `rows` | what is asked of a plan before it is written |
 
@@ -28,6 +29,7 @@ mod placed_details;
 mod placed_rows;
 mod plan;
 mod published;
+mod replica_lists;
 mod rows;
 mod rules;
 mod settings;
@@ -63,6 +65,7 @@ pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
 pub(crate) use plan::{SAVED_PLAN, TOPIC_CONFIGS, plan_from};
 pub(crate) use published::{publication_in, suspect_in};
+pub(crate) use replica_lists::{ListsFrom, replica_lists_from};
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
 pub(super) use rules::shown;
 pub(crate) use rules::{canary_from, canary_rules, exempting, exemptions_from, rule_from};

@@ -28,7 +28,8 @@ pub(crate) fn placement_details_from(field: &Field<'_>) -> Result<PlacementDetai
     let object = field.open_object("a placement")?;
     details.cluster_id =
         object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?.map(Into::into);
-    details.is_desired_state = object.has("existing")?;
+    let is_manual = |topic: &Value| topic.at("manual") == Some(&Value::Bool(true));
+    details.is_desired_state = object.has("existing")? && !topics.iter().any(is_manual);
     details.allows_protected_growth = object.flag_or("allowProtectedGrowth", false)?;
     details.max_disk_percent = object.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
     for topic in topics {

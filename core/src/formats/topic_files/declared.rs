@@ -13,8 +13,9 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
-    formats::records::{add_new_config, topic_name},
-    state::{DesiredTopic, add_default_configs, check_name},
+    formats::records::{ListsFrom, add_new_config, replica_lists_from, topic_name},
+    placement::Assignment,
+    state::{DesiredTopic, ManualCounts, add_default_configs, check_name},
     value::{Field, Object, Value, brief},
 };
 
@@ -32,6 +33,8 @@ pub(super) struct Declared<'f> {
     pub(super) ignored: Vec<String>,
     /// Those of them that seem to set something. Whether they matter depends on the other fields.
     hints: Vec<Hint<'f>>,
+    /// Its own replica lists, with the path of their field.
+    manual: Option<(String, Assignment)>,
     /// Why the topic is not wanted, if it is not.
     pub(super) skipped: Option<&'static str>,
     /// Whether its name is that of a Kubernetes resource, which kustomize can change.
@@ -45,6 +48,7 @@ impl<'f> Declared<'f> {
             cluster: Vec::new(),
             ignored: Vec::new(),
             hints: Vec::new(),
+            manual: None,
             skipped: None,
             has_resource_name: false,
         }
@@ -104,6 +108,31 @@ impl<'f> Declared<'f> {
         Ok(true)
     }
 
+    /// Reads the topic's own replica lists, which may be repeated with the same value.
+    pub(super) fn assign(&mut self, field: &Field<'_>) -> Result<(), Error> {
+        let assignment = replica_lists_from(field, ListsFrom::Start(0))?;
+        if self.manual.as_ref().is_some_and(|(_, earlier)| *earlier != assignment) {
+            let what = format_args!("replica lists are given twice, with different values");
+            return Err(field.error(ErrorCode::InvalidRequest, what));
+        }
+        self.manual = Some((field.path(), assignment));
+        Ok(())
+    }
+
+    /// Sets the topic's replica lists and the counts that follow from them, which take precedence over any default.
+    fn finish_assignment(&mut self) -> Result<(), Error> {
+        let Some((path, assignment)) = &self.manual else { return Ok(()) };
+        let topic = &mut self.topic;
+        let total = topic.partitions.filter(|count| *count != DEFAULT);
+        let factor = topic.replication_factor.filter(|count| i32::from(*count) != DEFAULT);
+        let counts =
+            ManualCounts::of(path, assignment, total, factor).map_err(|it| it.with_topic(&topic.name))?;
+        topic.partitions = Some(counts.total);
+        topic.replication_factor = Some(counts.replication_factor);
+        topic.replica_assignment = Some(assignment.partitions().map(|(_, row)| row.into()).collect());
+        Ok(())
+    }
+
     /// Notes a field that is not used, unless that could change the topic. `advise` says where a setting belongs instead.
     pub(super) fn ignore(
         &mut self,
@@ -149,6 +178,7 @@ impl<'f> Declared<'f> {
         if self.skipped.is_some() {
             return Ok(self);
         }
+        self.finish_assignment()?;
         for hint in &self.hints {
             let own = self.value_of(hint.meaning);
             if !hint.is_redundant(own.as_deref(), defaults.value_of(hint.meaning).as_deref()) {

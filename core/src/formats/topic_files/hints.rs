@@ -5,7 +5,10 @@
 
 use alloc::string::String;
 
-use super::spellings::{Meaning, has_config_prefix, is_one_of, mentions, words};
+use super::{
+    assignments::resembles_assignment,
+    spellings::{Meaning, has_config_prefix, is_one_of, mentions, words},
+};
 use crate::{
     error::{Error, ErrorCode},
     state::{CLEANUP_POLICY, COMPRESSION, MIN_ISR, REMOTE_STORAGE, RETENTION_MILLIS},
@@ -81,6 +84,14 @@ pub(super) fn hinted(key: &str, value: &Value) -> Option<Meaning> {
         return None;
     }
     let is_known = Meaning::of(key) != Meaning::Unknown;
+    // The throttled replicas of a topic are written like Kafka's replica assignment.
+    if !key.contains('.')
+        && !mentions(key, EXPLAINING)
+        && !mentions(key, "throttle")
+        && resembles_assignment(key, value)
+    {
+        return Some(Meaning::Assignment);
+    }
     let nearest = Meaning::nearest(key);
     if nearest == Meaning::Unknown && has_config_prefix(key, is_prose(value)) {
         return Some(by_stem(key).filter(|_| names_setting(key)).unwrap_or(Meaning::Configs));

@@ -3,6 +3,7 @@
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::{
+    assignments::is_assignment,
     hints::hinted,
     spellings::{Meaning, folded, is_one_of, mentions},
 };
@@ -81,6 +82,7 @@ pub(super) fn has_topic_field(value: &Value) -> bool {
     value.entries().iter().any(|(key, value)| match hinted(key, value) {
         Some(Meaning::Partitions | Meaning::TopicName) => !is_nested(value),
         Some(Meaning::Factor) => mentions(key, "replication factor"),
+        Some(Meaning::Assignment) => mentions(key, "replica"),
         Some(Meaning::Configs) => value.entries().iter().any(|(name, _)| Meaning::of(name).is_config()),
         Some(Meaning::Config(name)) => name != "compression.type",
         meaning => meaning.is_some_and(Meaning::is_config),
@@ -278,6 +280,7 @@ impl Origin<'_> {
                         && key != "items"
                         && items.iter().any(|it| has(it, Meaning::Name))
                 }
+                _ if context == Context::Topic && is_assignment(key, value) => true,
                 (_, Value::Map(_) | Value::List(_) | Value::Null) => false,
                 (Meaning::Partitions, _) => {
                     context >= Context::Topics || context == Context::Unknown && key == "partitions"

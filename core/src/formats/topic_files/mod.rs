@@ -2,6 +2,7 @@
 //!
 //! A file is read or rejected, and never guessed at. `layout` first decides what kind of document it is.
 
+mod assignments;
 mod declared;
 mod foreign;
 mod hints;

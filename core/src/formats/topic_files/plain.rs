@@ -3,6 +3,7 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
+    assignments::{has_digit, is_assignment},
     declared::{Declared, bytes_from, name_from, scalar},
     hints::{hinted, not_used},
     layout::{Context, Origin, children, has_topic_field, is_section},
@@ -24,6 +25,7 @@ const AMBIGUOUS: &str = "partition replica replication configuration settings pr
 fn did_you_mean(meaning: Meaning) -> String {
     match meaning {
         Meaning::Name => "write each name in full".into(),
+        Meaning::Assignment => "write replicaAssignment directly on the topic".into(),
         Meaning::Configs => "put Kafka's configs under configs".into(),
         Meaning::Config(RETENTION_MILLIS) => {
             "did you mean retention.ms in milliseconds, or retentionDays?".into()
@@ -35,7 +37,7 @@ fn did_you_mean(meaning: Meaning) -> String {
 
 fn under_defaults(meaning: Meaning) -> String {
     match meaning {
-        Meaning::Name | Meaning::Defaults | Meaning::Topics => did_you_mean(meaning),
+        Meaning::Name | Meaning::Assignment | Meaning::Defaults | Meaning::Topics => did_you_mean(meaning),
         _ => format!("did you mean {} under defaults?", meaning.name()),
     }
 }
@@ -131,7 +133,9 @@ impl Origin<'_> {
         let mut read = || {
             for (key, field) in &fields {
                 let meaning = Meaning::of(key);
-                if !matches!(meaning, Meaning::Name | Meaning::TopicName)
+                if is_assignment(key, field.value()) {
+                    declared.assign(field)?;
+                } else if !matches!(meaning, Meaning::Name | Meaning::TopicName)
                     && !self.read_field(&mut declared, key, meaning, field)?
                 {
                     if meaning == Meaning::Topics {
@@ -144,7 +148,10 @@ impl Origin<'_> {
                 }
             }
             // It may as well be a group of topics.
-            if !fields.is_empty() && fields.iter().all(|(key, _)| Meaning::of(key) == Meaning::Unknown) {
+            let is_unknown = |(key, it): &(&str, Field<'_>)| {
+                Meaning::of(key) == Meaning::Unknown && !is_assignment(key, it.value())
+            };
+            if !fields.is_empty() && fields.iter().all(is_unknown) {
                 let what = format_args!(
                     "it has only unknown fields, so it may not be a topic; give it partitions, or remove it"
                 );
@@ -251,16 +258,6 @@ fn name_in(key: &str, topic: &Field<'_>, fields: &[(&str, Field<'_>)]) -> Result
         return Err(topic.open_object(TOPIC)?.missing("name", "the topic's name"));
     }
     check_name(topic, key).map(|()| key.into())
-}
-
-fn has_digit(value: &Value) -> bool {
-    match value {
-        Value::Text(text) => text.contains(|it: char| it.is_ascii_digit()),
-        Value::List(items) => items.iter().any(has_digit),
-        Value::Map(entries) => entries.iter().any(|(_, inner)| has_digit(inner)),
-        Value::Null | Value::Bool(_) => false,
-        _ => true,
-    }
 }
 
 /// Returns configs that are given by name, or as a list of `{name, value}`.

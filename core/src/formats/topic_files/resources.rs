@@ -17,17 +17,18 @@ use crate::{
 struct Spec {
     factor: &'static str,
     configs: &'static str,
-    /// A further field, which the caller reads.
-    other: &'static str,
+    /// Further fields, which the caller reads.
+    others: &'static [&'static str],
     advise: fn(Meaning) -> String,
 }
 
+const RETENTION: &str = "retentionMinutes";
 const STRIMZI: Spec =
-    Spec { factor: "replicas", configs: "config", other: "topicName", advise: |it| STRIMZI.advice(it) };
+    Spec { factor: "replicas", configs: "config", others: &["topicName"], advise: |it| STRIMZI.advice(it) };
 const TOPICCTL: Spec = Spec {
     factor: "replicationFactor",
     configs: "settings",
-    other: "retentionMinutes",
+    others: &[RETENTION, "placement"],
     advise: |it| TOPICCTL.advice(it),
 };
 
@@ -36,7 +37,13 @@ impl Spec {
         match meaning {
             Meaning::Partitions => "did you mean spec.partitions?".into(),
             Meaning::Factor => format!("did you mean spec.{}?", self.factor),
-            Meaning::Name | Meaning::TopicName if self.other == "topicName" => {
+            Meaning::Assignment if self.others.contains(&"placement") => {
+                "did you mean spec.placement.staticAssignments?".into()
+            }
+            Meaning::Assignment => {
+                "a KafkaTopic has no replica lists, so declare this topic in a plain list".into()
+            }
+            Meaning::Name | Meaning::TopicName if self.others.contains(&"topicName") => {
                 "did you mean spec.topicName?".into()
             }
             _ if meaning.is_config() => format!("did you mean {} in spec.{}?", meaning.name(), self.configs),
@@ -72,7 +79,7 @@ impl Spec {
             origin,
             field,
             "spec.",
-            &["partitions", self.factor, self.configs, self.other],
+            &[&["partitions", self.factor, self.configs], self.others].concat(),
         )?;
         for (name, meaning) in [("partitions", Meaning::Partitions), (self.factor, Meaning::Factor)] {
             if let Some(count) = spec.get(name)? {
@@ -160,11 +167,38 @@ pub(super) fn topicctl_from<'f>(
         let labels = ["name", "cluster", "environment", "region", "description", "labels", "consumers"];
         TOPICCTL.ignore_all_but(declared, origin, &meta, "meta.", &labels)?;
         TOPICCTL.read(declared, origin, &spec)?;
+        if let Some(placement) = spec.open_object("an object")?.get("placement")? {
+            read_placement(declared, origin, &placement)?;
+        }
         // topicctl reads 0 as not set.
-        match spec.open_object("an object")?.get(TOPICCTL.other)?.filter(|it| !it.value().is_int(0)) {
-            Some(minutes) => declared.set(Meaning::of(TOPICCTL.other), &minutes).map(drop),
+        match spec.open_object("an object")?.get(RETENTION)?.filter(|it| !it.value().is_int(0)) {
+            Some(minutes) => declared.set(Meaning::of(RETENTION), &minutes).map(drop),
             None => Ok(()),
         }
     };
     completed(declared, &read).map(Some)
+}
+
+/// Reads topicctl's `placement`. Only the strategy `static` names brokers, and with any other topicctl ignores the lists.
+fn read_placement<'f>(
+    declared: &mut Declared<'f>,
+    origin: Origin<'_>,
+    field: &Field<'f>,
+) -> Result<(), Error> {
+    const LISTS: &str = "staticAssignments";
+    let has_lists = field.value().at(LISTS).is_some_and(|lists| !lists.is_null());
+    let is_static = match field.value().text_at("strategy") {
+        Some(strategy) => strategy.eq_ignore_ascii_case("static"),
+        None => has_lists,
+    };
+    if is_static {
+        declared
+            .assign(&field.open_object("an object")?.required(LISTS, "a list of lists of broker ids")?)?;
+        return TOPICCTL.ignore_all_but(declared, origin, field, "spec.placement.", &["strategy", LISTS]);
+    }
+    if has_lists {
+        declared.ignored.push("spec.placement".into());
+        return Ok(());
+    }
+    declared.ignore("spec.", "placement", field, origin, Context::Topic, TOPICCTL.advise)
 }

@@ -16,6 +16,8 @@ pub(super) enum Meaning {
     Factor,
     Configs,
     ExpectedBytes,
+    /// The topic's own replica lists. Only the name and the value together tell; see `assignments`.
+    Assignment,
     /// Whether the topic should exist.
     Enabled,
     Disabled,
@@ -56,6 +58,12 @@ const SPELLINGS: [(Meaning, &str); 16] = [
         "description desc comment note notes owner owners team tags labels purpose email contact acls acl permissions",
     ),
 ];
+
+/// The names of replica lists, folded. A file may also use those of the second row for other things.
+pub(super) const ASSIGNMENT: &str = "replicaassignment replicaassignments replicasassignment replicasassignments \
+    partitionassignment partitionassignments staticassignment staticassignments manualassignment manualassignments";
+pub(super) const AMBIGUOUS_ASSIGNMENT: &str =
+    "assignment assignments brokerassignment brokerassignments replicas";
 
 /// The topic configs of Kafka 2.8 to 4.4.
 const CONFIGS: &str = "cleanup.policy compression.gzip.level compression.lz4.level compression.type \
@@ -158,6 +166,7 @@ impl Meaning {
         match self {
             Self::Config(name) => name,
             Self::Retention(_) => "retention.ms",
+            Self::Assignment => "replicaAssignment",
             _ => {
                 let row = SPELLINGS.iter().find(|(meaning, _)| *meaning == self);
                 row.and_then(|(_, names)| names.split(' ').next()).unwrap_or_default()

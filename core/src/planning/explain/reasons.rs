@@ -86,17 +86,18 @@ impl Reasons {
     pub(crate) fn partitions(&self, topic: &TopicPlacement) -> Vec<ExplainedPartition> {
         let factor = topic.assignment.replication_factor().max(1);
         let reasons = topic.assignment.reasons().unwrap_or_default();
-        let mut rows = topic.assignment.partitions().zip(reasons.chunks_exact(factor));
+        let mut reasons = reasons.chunks_exact(factor);
+        let mut rows = topic.assignment.partitions();
         let mut explained = Vec::new();
         for (at, spec) in topic.specs.iter().enumerate() {
             let Some(set) = self.set(spec) else { continue };
-            for ((partition, replicas), reasons) in rows.by_ref().take(spec.count as usize) {
-                explained.push(ExplainedPartition {
-                    partition,
-                    pod: set.pod.clone(),
-                    spec: at,
-                    replicas: self.replicas(set, replicas, reasons),
-                });
+            for (partition, replicas) in rows.by_ref().take(spec.count as usize) {
+                let replicas = if topic.manual {
+                    self.listed(replicas)
+                } else {
+                    self.replicas(set, replicas, reasons.next().unwrap_or_default())
+                };
+                explained.push(ExplainedPartition { partition, pod: set.pod.clone(), spec: at, replicas });
             }
         }
         explained
@@ -104,6 +105,19 @@ impl Reasons {
 
     fn set(&self, spec: &PlacementSpec) -> Option<&SeenSet> {
         self.sets.get(spec.set)
+    }
+
+    /// Returns the replicas of a topic that has its own lists.
+    fn listed(&self, replicas: &[BrokerId]) -> Vec<ExplainedReplica> {
+        let explained = replicas.iter().enumerate().map(|(place, broker)| {
+            let role = if place == 0 { "leads" } else { "follows" };
+            ExplainedReplica {
+                broker: *broker,
+                rack: self.brokers.get(broker).and_then(|seen| seen.shown.rack.clone()),
+                why: format!("{role}: listed in the topic's replica assignment"),
+            }
+        });
+        explained.collect()
     }
 
     fn replicas(&self, set: &SeenSet, replicas: &[BrokerId], reasons: &[Reason]) -> Vec<ExplainedReplica> {

@@ -95,6 +95,9 @@ pub(crate) fn resonances(
         let mut random = JavaRandom::new(request.seed.wrapping_add(at));
         for ((topic, plan), tallies) in request.topics.iter().zip(plans).zip(&mut all) {
             let Ok(plan) = plan else { continue };
+            if plan.specs.is_empty() {
+                continue;
+            }
             // What fails does so with every seed, and the explanation has the error.
             let Ok(assignment) = placer.place_seeded(plan, topic.replication_factor, &mut random) else {
                 tallies.clear();

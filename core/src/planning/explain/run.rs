@@ -28,6 +28,7 @@ use crate::{
     limits::{MAX_EXPLAINED, MAX_LISTED},
     planning::place::{
         checks::{check_topics, over},
+        manual::ManualTopics,
         request::PlaceRequest,
         run::{Program, Ready, Source, plans, run},
         topic::TopicAnswer,
@@ -47,13 +48,14 @@ pub struct ExplainRequest {
     pub place: PlaceRequest,
     /// Number of seeds used to measure balance, starting at the request's seed. 0 disables the measurement.
     pub seeds: u32,
+    pub(crate) manual: ManualTopics,
 }
 
 impl ExplainRequest {
     /// Creates a request that explains a placement and measures balance across 100 seeds.
     #[must_use]
     pub const fn new(place: PlaceRequest) -> Self {
-        Self { place, seeds: SEEDS }
+        Self { place, seeds: SEEDS, manual: ManualTopics::NONE }
     }
 
     setter!(const fn with_seeds, seeds: u32);
@@ -65,23 +67,30 @@ impl ExplainRequest {
 /// Returns the errors of [`place`](crate::api::place()), or `LIMIT_EXCEEDED` for more than [`MAX_EXPLAINED`] replicas,
 /// more than [`MAX_LISTED`] ids across all specs, or more seeds than can be tried in a few seconds.
 pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
-    let ExplainRequest { place: request, seeds } = request;
+    let ExplainRequest { place: request, seeds, manual } = request;
     over("topics", check_topics(request)?, MAX_EXPLAINED, "replicas to explain")?;
     let program = Program::Controller;
     let ready = Ready::new(program, request)?;
     let mut placer = ready.placer(request);
-    let plans = plans(request, &placer)?;
+    let mut plans = plans(request, &placer)?;
     let sets = placer.eligibility().sets();
     let specs = plans.iter().flatten().flat_map(|plan| &plan.specs);
     let listed = specs.map(|spec| sets.get(spec.set).map_or(0, |set| set.brokers.len() as u64)).sum();
     over("topics", listed, MAX_LISTED, "eligible brokers in all specs")?;
 
-    let plain = run(program, request, &ready, &mut placer, Source::seeded(request))?;
+    let lists = |index| manual.outcome(index);
+    let plain = run(program, request, &lists, &ready, &mut placer, Source::seeded(request))?;
     placer.trace(true);
-    let placement = run(program, request, &ready, &mut placer, Source::seeded(request))?;
+    let placement = run(program, request, &lists, &ready, &mut placer, Source::seeded(request))?;
     placer.trace(false);
     if plain.topics.iter().zip(&placement.topics).any(|(plain, watched)| flat(plain) != flat(watched)) {
         return Err(Error::internal("the traced placement differs from the original"));
+    }
+    for (index, plan) in plans.iter_mut().enumerate() {
+        // No seed changes a topic's own lists.
+        if let (Ok(plan), Some(_)) = (plan, manual.get(index)) {
+            plan.specs.clear();
+        }
     }
     let mut resonances = if *seeds == 0 {
         Vec::new()

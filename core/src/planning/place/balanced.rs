@@ -5,12 +5,13 @@ use alloc::{collections::BTreeSet, vec::Vec};
 use super::{
     checks::{check_racks, check_topics},
     diagnostics::{of_cluster, of_placement, pods_without_rule},
+    manual::ManualTopics,
     report::Balance,
     request::{OnError, PlaceRequest},
     result::Placement,
-    run::{check_steps, topic_placement},
+    run::{check_steps, specs_of, topic_placement},
     selection::{Selection, specs_within},
-    topic::TopicAnswer,
+    topic::{TopicAnswer, TopicPlacement},
     warning::{PlacementWarning, WarningKind},
 };
 use crate::{
@@ -40,6 +41,7 @@ pub(crate) struct Loaded<'a> {
 /// Places the request's topics. `known` has the current state and the stated replica size of each.
 pub(crate) fn place_balanced(
     request: &PlaceRequest,
+    manual: &ManualTopics,
     known: &[(Option<&TopicState>, Option<u64>)],
     selection: &Selection,
     cluster: Loaded<'_>,
@@ -53,7 +55,14 @@ pub(crate) fn place_balanced(
     let candidates = selection.candidates(judge, |broker| !broker.cordoned);
     let mut plans = Vec::new();
     for (index, topic) in request.topics.iter().enumerate() {
-        match (specs_within(request, index, topic, judge, &candidates), request.errors) {
+        let plan = match manual.get(index) {
+            Some(Ok(_)) => {
+                specs_of(request, index, topic, eligibility).map_err(|it| it.with_topic(&topic.name))
+            }
+            Some(Err(error)) => Err(error.clone().with_topic(&topic.name)),
+            None => specs_within(request, index, topic, judge, &candidates),
+        };
+        match (plan, request.errors) {
             (Err(error), OnError::Fail) => return Err(error),
             (plan, _) => plans.push(plan),
         }
@@ -62,10 +71,13 @@ pub(crate) fn place_balanced(
     let mean =
         stated.iter().sum::<u128>().checked_div(stated.len() as u128).and_then(|it| it.try_into().ok());
     let mut placeable = Vec::new();
-    for ((topic, &(existing, bytes)), plan) in request.topics.iter().zip(known).zip(&plans) {
+    for (index, ((topic, &(existing, bytes)), plan)) in
+        request.topics.iter().zip(known).zip(&plans).enumerate()
+    {
         let (name, replication_factor) = (topic.name.as_str(), topic.replication_factor);
         if let Ok(specs) = plan {
-            placeable.push(NewPartitions { name, existing, specs, replication_factor, bytes });
+            let manual = manual.get(index).and_then(|lists| lists.as_ref().ok());
+            placeable.push(NewPartitions { name, existing, specs, replication_factor, bytes, manual });
         }
     }
     let Balanced { assignments, before, after } = balance(BalanceRequest {
@@ -81,10 +93,11 @@ pub(crate) fn place_balanced(
         seed: request.seed,
     });
     let (mut assignments, mut topics) = (assignments.into_iter(), Vec::new());
-    for (topic, plan) in request.topics.iter().zip(plans) {
+    for (index, (topic, plan)) in request.topics.iter().zip(plans).enumerate() {
         let outcome = plan.and_then(|specs| {
             let assignment = assignments.next().ok_or_else(|| Error::internal("a topic was not balanced"))?;
-            Ok(topic_placement(topic, specs, assignment, eligibility))
+            let manual = manual.get(index).is_some();
+            Ok(TopicPlacement { manual, ..topic_placement(topic, specs, assignment, eligibility) })
         });
         topics.push(TopicAnswer { name: topic.name.clone(), outcome });
     }
@@ -115,9 +128,10 @@ fn check_size(request: &PlaceRequest) -> Result<(), Error> {
     check_steps("topics", setup + replicas * u64::from(factor) * REPLICA_STEPS, "Kafka's placer")
 }
 
-/// Warns about the stopped brokers that got replicas.
+/// Warns about the stopped brokers that the placer has given replicas.
 fn forced(judge: &Judge<'_>, topics: &[TopicAnswer]) -> Option<PlacementWarning> {
-    let replicas = topics.iter().flat_map(|topic| &topic.outcome).flat_map(|placed| placed.assignment.flat());
+    let chosen = topics.iter().flat_map(|topic| &topic.outcome).filter(|placed| !placed.manual);
+    let replicas = chosen.flat_map(|placed| placed.assignment.flat());
     let down: BTreeSet<BrokerId> = replicas.copied().filter(|id| !judge.is_active(*id)).collect();
     let what = "down or stopping, but the rules and racks leave no other broker; those partitions start under-replicated";
     PlacementWarning::about_brokers(WarningKind::UnavailableBrokersListed, down.into_iter().collect(), what)

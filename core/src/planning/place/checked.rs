@@ -58,6 +58,9 @@ impl Placement {
         self.warnings.retain(|warning| warning.kind != WarningKind::ProtectedTopic);
         let unplaced: BTreeSet<_> = self.details().unplaced.into_iter().map(|it| it.topic).collect();
         let (own, mut narrow) = (self.warnings.len(), 0_u64);
+        let manual: BTreeSet<String> =
+            self.placed().filter(|(_, it)| it.manual).map(|(name, _)| name.into()).collect();
+        let mut broken = Vec::new();
         // Too few racks are only an info of the check, but whoever places a topic there should see it.
         let is_shown = |it: &&Finding| {
             it.severity > Severity::Info
@@ -71,11 +74,24 @@ impl Placement {
             let is_empty = |name: &str| unplaced.contains(name);
             if kind == WarningKind::RacksNarrow {
                 narrow += 1;
+            } else if kind == WarningKind::IsolationBroken {
+                // A placer breaks only a rule that it has reported as ignored.
+                if finding.topic.as_deref().is_some_and(|name| manual.contains(name)) {
+                    broken.push(finding);
+                }
             } else if !(self.warnings.iter().take(own).any(covers)
                 || finding.topic.as_deref().is_some_and(is_empty))
             {
                 self.warnings.push(PlacementWarning::of_finding(kind, finding));
             }
+        }
+        for of_topic in broken.chunk_by(|left, right| left.topic == right.topic) {
+            let [first, others @ ..] = of_topic else { continue };
+            let mut warning = PlacementWarning::of_finding(WarningKind::IsolationBroken, first);
+            if !others.is_empty() {
+                warning.message = format!("{} (and {} more)", warning.message, others.len());
+            }
+            self.warnings.push(warning);
         }
         if narrow > 0 {
             let message = format!(
@@ -89,7 +105,7 @@ impl Placement {
 }
 
 /// Returns the kind of warning for a finding, or `None` if the placer's own warnings or the notes cover it.
-fn kind_of(finding: &Finding) -> Option<WarningKind> {
+pub(super) fn kind_of(finding: &Finding) -> Option<WarningKind> {
     match finding.code {
         FindingCode::LogDirectoryFailed | FindingCode::UnavailableBroker
             if finding.severity == Severity::Warning =>

@@ -12,10 +12,14 @@ use super::{
     warning::{PlacementWarning, WarningKind},
 };
 use crate::{
+    cluster::BrokerId,
     error::{listed, plural},
+    formats::Joined,
     state::{DesiredTopic, TopicState},
     value::{Note, NoteCode, brief},
 };
+
+const ASSIGNMENT: &str = "replicaAssignment";
 
 /// The topics of a file that exist.
 #[derive(Debug, Default)]
@@ -44,6 +48,15 @@ impl Comparison {
         {
             differ("replicationFactor", other.to_string(), wanted.to_string());
         }
+        if let Some(lists) = &desired.replica_assignment {
+            let text = |replicas: &[BrokerId]| Joined(replicas, ":").to_string();
+            let pairs =
+                topic.partitions.iter().zip(lists).map(|(now, wanted)| (text(&now.target()), text(wanted)));
+            let (current, wanted): (Vec<_>, Vec<_>) = pairs.unzip();
+            if current != wanted {
+                differ(ASSIGNMENT, current.join(","), wanted.join(","));
+            }
+        }
         for (name, wanted) in &desired.configs {
             match topic.any_config(name) {
                 Some(value) if is_same(value, wanted) => {}
@@ -71,9 +84,6 @@ impl Comparison {
         for ExistingTopic { name, differences } in
             self.existing.iter().filter(|it| !it.differences.is_empty())
         {
-            let describe = |it: &TopicDifference| {
-                format!("{} is {} instead of {}", brief(&it.name), brief(&it.current), brief(&it.desired))
-            };
             let message =
                 format!("topic {name}: {}; this is left as it is", listed(differences.iter().map(describe)));
             warnings.push(
@@ -91,6 +101,22 @@ impl Comparison {
         );
         (!self.unknown.is_empty()).then(|| Note::new(NoteCode::ConfigsUnknown, message))
     }
+}
+
+/// Returns a difference in words. Of replica lists, it shows the first that differs.
+fn describe(TopicDifference { name, current, desired }: &TopicDifference) -> String {
+    if name == ASSIGNMENT {
+        let lists = current.split(',').zip(desired.split(',')).enumerate();
+        let mut differing = lists.filter(|(_, (now, wanted))| now != wanted);
+        if let Some((partition, (now, wanted))) = differing.next() {
+            let first = format!("partition {partition} is on {} instead of {}", brief(now), brief(wanted));
+            return match differing.count() {
+                0 => first,
+                more => format!("{first} (and {more} more)"),
+            };
+        }
+    }
+    format!("{} is {} instead of {}", brief(name), brief(current), brief(desired))
 }
 
 /// Returns whether Kafka reads two values of a config as the same. It prints lists, booleans and numbers in one form.

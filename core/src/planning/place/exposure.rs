@@ -91,7 +91,9 @@ impl PodIndex {
         let mut counted = vec![u32::MAX; isolated_pods.len()];
         for spec in &topic.specs {
             // Where all brokers are in one pod, or none is in any, its partitions need no look.
-            if let Some(PodsOfSet::Alike(pod)) = self.sets.get(spec.set) {
+            if !topic.manual
+                && let Some(PodsOfSet::Alike(pod)) = self.sets.get(spec.set)
+            {
                 if let Some(exposed) = pod.and_then(|pod| exposed.get_mut(pod)) {
                     *exposed += u64::from(spec.count);
                 }

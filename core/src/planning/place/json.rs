@@ -35,7 +35,7 @@ use super::{
     warning::PlacementWarning,
 };
 use crate::{
-    analysis::{BrokerLoad, Finding, NotChecked, Verdict},
+    analysis::{BrokerLoad, Finding, NotChecked, Overview, Verdict},
     cluster::BrokerId,
     error::Error,
     placement::{Assignment, EligibleSet, Spread},
@@ -125,6 +125,9 @@ pub(crate) struct PlacementData<'a, const FULL: bool> {
     /// The checks that were skipped for lack of input.
     #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
     not_checked: Option<Vec<NotChecked>>,
+    /// The result in a few lines for people. It comes with the verdict.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    overview: Option<Overview>,
 }
 
 #[expect(clippy::ref_option, reason = "serde passes a reference to the field")]
@@ -143,6 +146,7 @@ impl<'a, const FULL: bool> PlacementData<'a, FULL> {
             None
         };
         let verdict = check.as_ref().map(PlacementCheck::verdict);
+        let overview = check.as_ref().map(|check| placement.overview_with(check));
         let (findings, not_checked) = check.map(|check| (check.findings, check.not_checked)).unzip();
         Complete(Self {
             seed: seed.map(Decimal::from),
@@ -161,6 +165,7 @@ impl<'a, const FULL: bool> PlacementData<'a, FULL> {
             verdict,
             findings,
             not_checked,
+            overview,
         })
     }
 }
@@ -234,6 +239,9 @@ struct PlacedTopic<'a> {
     /// The replicas of the partitions that a growing topic already has, if the cluster shows them.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     existing_replicas: &'a [Vec<BrokerId>],
+    /// True if the replicas are the topic's own `replicaAssignment`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    manual: Option<bool>,
 }
 
 impl<'a> TopicData<'a> {
@@ -255,6 +263,7 @@ impl<'a> TopicData<'a> {
             partition_bytes: placed.partition_bytes.map(Into::into),
             partition_bytes_number: placed.partition_bytes.map(|bytes| Number::of(&bytes.to_string())),
             existing_replicas: &placed.existing_replicas,
+            manual: placed.manual.then_some(true),
         })
     }
 }

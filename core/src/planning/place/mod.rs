@@ -7,6 +7,8 @@ pub(crate) mod desired;
 pub(crate) mod diagnostics;
 pub(crate) mod exposure;
 pub(crate) mod json;
+pub(crate) mod manual;
+mod overview;
 pub(crate) mod report;
 pub(crate) mod request;
 pub(crate) mod result;

@@ -41,7 +41,8 @@ pub struct ExistingTopic {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TopicDifference {
-    /// `"partitions"`, `"replicationFactor"`, or the name of a config.
+    /// `"partitions"`, `"replicationFactor"`, `"replicaAssignment"`, or the name of a config. Replica lists are written
+    /// as in `1:2,2:3`, for the partitions that both sides have.
     pub name: String,
     /// The value in the cluster.
     pub current: String,

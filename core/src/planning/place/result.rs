@@ -149,7 +149,7 @@ impl Placement {
         });
         let mut details = PlacementDetails::new(topics.collect(), true);
         details.cluster_id.clone_from(&self.cluster_id);
-        details.is_desired_state = self.existing.is_some();
+        details.is_desired_state = self.existing.is_some() && !self.placed().any(|(_, topic)| topic.manual);
         details.allows_protected_growth = self.allows_protected_growth;
         details.max_disk_percent = self.max_disk_percent;
         for TopicAnswer { name, outcome } in &self.topics {

@@ -8,6 +8,7 @@ use core::fmt;
 use super::{
     checks::{check_racks, check_stopped_racks, check_topics, checked_rules, over},
     diagnostics::{of_cluster, of_placement, on_fenced, pods_without_rule},
+    manual::ManualFn,
     request::{Algorithm, OnError, PlaceRequest, TopicRequest},
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
@@ -34,12 +35,17 @@ use crate::{
 /// A topic error (`INVALID_REPLICATION_FACTOR`, `INVALID_PARTITIONS`, `CONFLICTING_POD_RULES`) fails the call, unless
 /// [`OnError::Report`] is set to record it in the result.
 pub fn place(request: &PlaceRequest) -> Result<Placement, Error> {
-    if request.best_of > 1 { most_even(request) } else { place_once(request) }
+    place_beside(request, &|_| None)
+}
+
+/// Like [`place`], where some of the topics have their own replica lists.
+pub(crate) fn place_beside(request: &PlaceRequest, manual: ManualFn<'_>) -> Result<Placement, Error> {
+    if request.best_of > 1 { most_even(request, manual) } else { place_once(request, manual) }
 }
 
 /// Places topics from the request's seed alone.
-fn place_once(request: &PlaceRequest) -> Result<Placement, Error> {
-    let mut answer = place_as(Program::Controller, request, Source::seeded(request))?;
+fn place_once(request: &PlaceRequest, manual: ManualFn<'_>) -> Result<Placement, Error> {
+    let mut answer = place_all(Program::Controller, request, manual, Source::seeded(request))?;
     answer.seed = Some(request.seed);
     Ok(answer)
 }
@@ -52,16 +58,17 @@ pub(crate) const MOST_SEEDS: u32 = 10_000;
 /// The striped placer starts each topic at a random broker, so some seeds give a few brokers more leaders than others. A
 /// placement is the more even the less the sum of the squares of its brokers' preferred leaders is, and, where that is the
 /// same, of their replicas. The sums are whole numbers, and the first of equal seeds wins.
-fn most_even(request: &PlaceRequest) -> Result<Placement, Error> {
+fn most_even(request: &PlaceRequest, manual: ManualFn<'_>) -> Result<Placement, Error> {
     over("bestOf", request.best_of.into(), MOST_SEEDS.into(), "seeds")?;
     let ready = Ready::new(Program::Controller, request)?;
     let placer = ready.placer(request);
     let once = steps(request, &placer, &plans(request, &placer)?);
     check_steps("bestOf", once.saturating_mul(request.best_of.into()), "fewer seeds")?;
-    let mut best = place_once(request)?;
+    let mut best = place_once(request, manual)?;
     let mut least = unevenness(&best);
     for at in 1..i64::from(request.best_of) {
-        let other = place_once(&PlaceRequest { seed: request.seed.wrapping_add(at), ..request.clone() })?;
+        let other =
+            place_once(&PlaceRequest { seed: request.seed.wrapping_add(at), ..request.clone() }, manual)?;
         let unevenness = unevenness(&other);
         if unevenness < least {
             (best, least) = (other, unevenness);
@@ -136,9 +143,18 @@ pub(crate) fn place_as(
     request: &PlaceRequest,
     source: Source<'_>,
 ) -> Result<Placement, Error> {
+    place_all(program, request, &|_| None, source)
+}
+
+fn place_all(
+    program: Program,
+    request: &PlaceRequest,
+    manual: ManualFn<'_>,
+    source: Source<'_>,
+) -> Result<Placement, Error> {
     let ready = Ready::new(program, request)?;
     let mut placer = ready.placer(request);
-    let mut answer = run(program, request, &ready, &mut placer, source)?;
+    let mut answer = run(program, request, manual, &ready, &mut placer, source)?;
     drop(placer);
     answer.brokers = ready.cluster;
     Ok(answer)
@@ -204,6 +220,7 @@ pub(crate) fn specs_of(
 pub(crate) fn run(
     program: Program,
     request: &PlaceRequest,
+    manual: ManualFn<'_>,
     ready: &Ready,
     placer: &mut PodPlacer<'_, KafkaPlacer>,
     mut source: Source<'_>,
@@ -212,7 +229,13 @@ pub(crate) fn run(
     let mut topics = Vec::with_capacity(plans.len());
     for (index, (topic, plan)) in request.topics.iter().zip(plans).enumerate() {
         let outcome = plan
-            .and_then(|plan| place_topic(program, request, index, plan, placer, &mut source))
+            .and_then(|plan| match manual(index) {
+                Some(lists) => Ok(TopicPlacement {
+                    manual: true,
+                    ..topic_placement(topic, plan, lists?, placer.eligibility())
+                }),
+                None => place_topic(program, request, index, plan, placer, &mut source),
+            })
             .map_err(|error| error.with_topic(&topic.name));
         match (outcome, request.errors) {
             (Err(error), OnError::Fail) => return Err(error),
@@ -291,6 +314,7 @@ pub(crate) fn topic_placement(
         configs: Vec::new(),
         partition_bytes: None,
         existing_replicas: Vec::new(),
+        manual: false,
     }
 }
 

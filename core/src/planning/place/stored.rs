@@ -167,6 +167,7 @@ structs! {
         replication_factor: i16, assignment: Assignment, specs: Vec<PlacementSpec>, confined: Vec<u32>,
         confined_of_all: Option<Vec<u32>>, configs: Vec<(String, String)>, partition_bytes: Option<u64>,
         existing_replicas: Vec<Vec<BrokerId>>,
+        #[serde(default)] manual: bool,
     }
     PlacementSpec as SpecForm { start: u32, count: u32, set: usize }
     Body as ErrorForm {

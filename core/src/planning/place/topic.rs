@@ -38,4 +38,6 @@ pub struct TopicPlacement {
     pub partition_bytes: Option<u64>,
     /// The replicas of the partitions that a growing topic already has, if the cluster shows them.
     pub existing_replicas: Vec<Vec<BrokerId>>,
+    /// Whether the replicas are the topic's own assignment. Unlike a placer's, they may lie outside their specs' brokers.
+    pub manual: bool,
 }

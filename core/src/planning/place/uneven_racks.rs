@@ -99,7 +99,9 @@ struct Counted {
 /// Counts the replicas of the partitions on the set at this place; none if there are no such partitions.
 fn count(at: usize, index: &BrokerIndex, topics: &[TopicAnswer]) -> Option<Counted> {
     let mut counted = Counted { partitions: 0, replicas: alloc::vec![0; index.ids().len()] };
-    for placed in topics.iter().filter_map(|topic| topic.outcome.as_ref().ok()) {
+    for placed in
+        topics.iter().filter_map(|topic| topic.outcome.as_ref().ok()).filter(|placed| !placed.manual)
+    {
         for spec in placed.specs.iter().filter(|spec| spec.set == at) {
             counted.partitions += u64::from(spec.count);
             for broker in placed.assignment.rows(spec.start, spec.count).flatten() {

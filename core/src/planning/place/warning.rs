@@ -114,6 +114,8 @@ warning_kinds! {
         RuleConflict = "RULE_CONFLICT" as PodsWithoutRule,
         /// Replicas share a rack, because all brokers of another rack are retiring.
         RackRetiring = "RACK_RETIRING" as UnusableBrokers,
+        /// A topic's own replica assignment breaks an isolation rule.
+        IsolationBroken = "ISOLATION_BROKEN" as RuleIgnored,
     }
 }
 

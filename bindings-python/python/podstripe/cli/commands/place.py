@@ -59,7 +59,7 @@ def place(
     modify the cluster. Use - as a FILE to read standard input.
 
     A topics file is the desired state: missing topics are created, shorter ones grow, and the others are left alone.
-    Other differences are shown with the commands that resolve them.
+    Other differences are shown with the commands that resolve them. A topic may list its own replicaAssignment.
 
     Kafka's tools do not show pods, so pass --pods. kcat also omits racks, so its output needs --racks or
     --disable-rack-aware.
