@@ -5,6 +5,7 @@
 mod answer;
 mod call;
 mod convert;
+mod dataclass;
 mod deprecated;
 mod errors;
 mod files;

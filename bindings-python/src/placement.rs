@@ -5,12 +5,13 @@ use pyo3::{
     exceptions::PyKeyError,
     prelude::*,
     sync::PyOnceLock,
-    types::{IntoPyDict as _, PyDict, PyList, PyMappingProxy, PyString, PyTuple},
+    types::{IntoPyDict as _, PyDict, PyList, PyMappingProxy, PyString, PyTuple, PyType},
 };
 use std::sync::{Arc, OnceLock};
 
 use crate::{
     answer::{Yielder, object_of},
+    dataclass::{Borrowed, attributes, pydantic_schema},
     errors::{exception, guarded},
     replicas::Replicas,
 };
@@ -79,6 +80,35 @@ impl Kept {
 
 #[pymethods]
 impl Placement {
+    #[classattr]
+    const fn __dataclass_fields__() -> Borrowed {
+        Borrowed { class: "Placement", attribute: "__dataclass_fields__" }
+    }
+
+    #[classattr]
+    const fn __dataclass_params__() -> Borrowed {
+        Borrowed { class: "Placement", attribute: "__dataclass_params__" }
+    }
+
+    #[classmethod]
+    fn __get_pydantic_core_schema__<'py>(
+        class: &Bound<'py, PyType>,
+        _source: &Bound<'py, PyAny>,
+        handler: &Bound<'py, PyAny>,
+    ) -> PyResult<Bound<'py, PyAny>> {
+        pydantic_schema(class, handler)
+    }
+
+    #[getter(__dict__)]
+    fn dict<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        attributes(this)
+    }
+
+    /// The default would compute `__dict__`.
+    fn __dir__<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyList>> {
+        this.get_type().dir()
+    }
+
     /// The random seed. The same seed and request reproduce the placement.
     #[getter]
     fn seed(&self) -> Option<i64> {
@@ -119,7 +149,7 @@ impl Placement {
                     topics.set_item(&topic.name, TopicPlacement::new(&self.placed, at))?;
                 }
             }
-            Ok(PyMappingProxy::new(py, topics.as_mapping()))
+            py.import("podstripe._read_only")?.getattr("ReadOnlyDict")?.call1((topics,))
         })
     }
 
@@ -162,6 +192,19 @@ impl Placement {
     fn not_checked<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
         object_of(py, || &check.not_checked)
+    }
+
+    /// The result in a few lines for people, which `print` shows.
+    #[getter]
+    fn overview<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        let check = self.check(py)?;
+        object_of(py, || self.answer().overview_with(check))
+    }
+
+    /// The headline of the overview, without the time that its check takes.
+    #[getter(_headline)]
+    fn headline(&self) -> String {
+        self.answer().headline()
     }
 
     /// The cluster that the placement was made for, or `None` if its id is unknown.
@@ -239,6 +282,8 @@ impl Placement {
     /// `"create_partitions"` returns `NewPartitions` arguments (a list, or by topic for `"aiokafka"`). `"kafka-python"`
     /// supports `"create_topics"`, `"create_partitions"` and `"alter_partition_reassignments"`.
     ///
+    /// `"kafka-python"` means kafka-python 3 or later. Release 2 takes other arguments.
+    ///
     /// For a topics file, `"create_topics"` has only the new topics, and `"create_partitions"` only those that grow.
     fn to_client_call<'py>(&self, py: Python<'py>, client: &str, call: &str) -> PyResult<Bound<'py, PyAny>> {
         let text = guarded(py, || self.answer().to_client_call(client, call))?;
@@ -266,7 +311,7 @@ impl Placement {
     }
 
     fn __str__<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
-        this.py().import("podstripe._summary")?.getattr("placement_text")?.call1((this,))
+        this.getattr("overview")?.getattr("text")
     }
 
     /// Returns the tables that a notebook shows.
@@ -303,6 +348,35 @@ impl TopicPlacement {
 
 #[pymethods]
 impl TopicPlacement {
+    #[classattr]
+    const fn __dataclass_fields__() -> Borrowed {
+        Borrowed { class: "TopicPlacement", attribute: "__dataclass_fields__" }
+    }
+
+    #[classattr]
+    const fn __dataclass_params__() -> Borrowed {
+        Borrowed { class: "TopicPlacement", attribute: "__dataclass_params__" }
+    }
+
+    #[classmethod]
+    fn __get_pydantic_core_schema__<'py>(
+        class: &Bound<'py, PyType>,
+        _source: &Bound<'py, PyAny>,
+        handler: &Bound<'py, PyAny>,
+    ) -> PyResult<Bound<'py, PyAny>> {
+        pydantic_schema(class, handler)
+    }
+
+    #[getter(__dict__)]
+    fn dict<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        attributes(this)
+    }
+
+    /// The default would compute `__dict__`.
+    fn __dir__<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyList>> {
+        this.get_type().dir()
+    }
+
     /// The topic.
     #[getter]
     fn name(&self) -> PyResult<&str> {
@@ -343,6 +417,12 @@ impl TopicPlacement {
     #[getter]
     fn existing_replicas(&self) -> PyResult<Vec<Vec<i32>>> {
         Ok(self.topic()?.1.existing_replicas.clone())
+    }
+
+    /// Whether the replicas are the topic's own `replica_assignment`.
+    #[getter]
+    fn manual(&self) -> PyResult<bool> {
+        Ok(self.topic()?.1.manual)
     }
 
     /// The replicas of each new partition, leader first.

@@ -1,7 +1,8 @@
 """Stubs for the extension module, checked by `stubtest`."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any, final, overload
+from dataclasses import Field
+from typing import Any, ClassVar, final, overload
 
 from ._clients import _ClientCalls
 from ._errors import PlacementError
@@ -12,6 +13,7 @@ from ._results.common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     PlacementBalance,
     PlacementWarning,
 )
@@ -91,6 +93,13 @@ class Partitioner:
 # The base class only lends its overloads of `to_client_call`.
 @final
 class Placement(_ClientCalls):
+    __dataclass_fields__: ClassVar[dict[str, Field[Any]]]
+    @classmethod
+    def __get_pydantic_core_schema__(cls, _source: Any, handler: Any) -> Any: ...
+    @property
+    def overview(self) -> Overview: ...
+    @property
+    def _headline(self) -> str: ...
     @property
     def seed(self) -> int | None: ...
     @property
@@ -129,6 +138,11 @@ class Placement(_ClientCalls):
 
 @final
 class TopicPlacement:
+    __dataclass_fields__: ClassVar[dict[str, Field[Any]]]
+    @classmethod
+    def __get_pydantic_core_schema__(cls, _source: Any, handler: Any) -> Any: ...
+    @property
+    def manual(self) -> bool: ...
     @property
     def name(self) -> str: ...
     @property

@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 MAX_LINES_PER_CODE = 3
 UNSHOWN = "NO_ISOLATED_PARTITION"
 """Most topics are shorter than the canary interval, which needs no action. The result keeps this warning."""
-MAY_BE_ERRORS = ("CREATION_REJECTED", "DISK_FULL", "PROTECTED_TOPIC")
+MAY_BE_ERRORS = ("CREATION_REJECTED", "DISK_FULL", "ISOLATION_BROKEN", "PROTECTED_TOPIC")
 """The warnings of a placement that can stand for a finding that is an error."""
 
 
@@ -24,27 +24,6 @@ def result_text(result: Any) -> str:
         return text
     findings = [it for it in getattr(result, "findings", ()) if it.severity != "info"]
     return "\n".join([repr(result), *few_per_code((it.severity, it.code, it.message) for it in findings)])
-
-
-def placement_text(placed: Placement) -> str:
-    """Returns what is placed, the topics that failed, and the warnings."""
-    failures = [("error", error.code, str(error)) for error in placed.errors.values()]
-    return "\n".join([placement_headline(placed), *few_per_code([*failures, *graded_warnings(placed)])])
-
-
-def placement_headline(placed: Placement) -> str:
-    """Returns what is placed, in one line."""
-    topics = list(placed.topics.values())
-    if not topics:
-        return "nothing to create"
-    count = sum(topic.partitions for topic in topics)
-    partitions = f"{count} partition{'' if count == 1 else 's'}"
-    if len(topics) > 1:
-        return f"placement of {len(topics)} topics: {partitions}"
-    topic = topics[0]
-    if topic.start_partition:
-        partitions = f"{count} new partition{'' if count == 1 else 's'} starting at {topic.start_partition}"
-    return f"placement of {topic.name}: {partitions}, replication factor {topic.replication_factor}"
 
 
 def graded_warnings(placed: Placement) -> list[tuple[str, str, str]]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ... import Cluster, ExistingTopic, Exposure, Placement, TopicPlacement
-from ..._summary import few_per_code, graded_warnings, placement_headline
+from ..._summary import few_per_code, graded_warnings
 from ..layout.grid import Column, counted
 from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
@@ -44,7 +44,7 @@ def write_placement(
     topics = list(placement.topics.values())
     is_listed = placement.existing is not None or (len(topics) > 1 and page.is_brief)
     detailed = topics if len(topics) == 1 or not is_listed else []
-    page.paragraph(placement_headline(placement), Tone.TITLE)
+    page.paragraph(placement._headline, Tone.TITLE)
     if topics:
         page.lines([BLANK])
         write_summary(page, _facts(cluster, placement, detailed), is_marked=True)
@@ -87,13 +87,21 @@ def _window(page: Page, lines_below: int) -> Window:
 
 def _facts(cluster: Cluster, placement: Placement, detailed: Sequence[TopicPlacement]) -> list[Fact]:
     podless = sum(broker.pod is None for broker in cluster.brokers)
-    how = "as Kafka's controller would" if placement.balance is None else "on the least loaded brokers"
-    facts = [Fact("cluster", cluster_line(cluster.brokers)), Fact("placed", f"{how}, with seed {placement.seed}")]
+    facts = [Fact("cluster", cluster_line(cluster.brokers)), Fact("placed", _how(placement))]
     for topic in detailed:
         facts += [Fact("isolation", _reach(topic, it, podless), Tone.ISOLATED) for it in topic.exposure]
     if placement.existing is None and any(topic.start_partition for topic in placement.topics.values()):
         facts.append(Fact("keys", "adding partitions changes the partition of existing keys", Tone.WARNING))
     return facts
+
+
+def _how(placement: Placement) -> str:
+    manual = sum(topic.manual for topic in placement.topics.values())
+    if manual == len(placement.topics):
+        return "as the replica assignment lists"
+    how = "as Kafka's controller would" if placement.balance is None else "on the least loaded brokers"
+    others = f", except for {counted('topic', manual)} with a replica assignment" if manual else ""
+    return f"{how}, with seed {placement.seed}{others}"
 
 
 def _write_changes(
@@ -141,6 +149,8 @@ def _reach(topic: TopicPlacement, exposure: Exposure, podless: int) -> str:
     have = "has" if exposed.part == 1 else "have"
     partitions = counted("new partition" if topic.start_partition else "partition", confined.whole)
     share = f"{confined.part} of {partitions} ({confined.percent}%)"
+    if topic.manual:
+        are = "must be"
     text = f"{share} of {topic.name} {are} confined to pod {exposure.pod}"
     if podless:
         text += f" and {counted('broker', podless)} without a pod"
