@@ -18,6 +18,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::topic_name,
     limits::MAX_TOPICS,
+    placement::Assignment,
     planning::{place::checks::check_unique, ruled_cluster::RuledCluster},
     setter::setter,
     state::{ClusterState, Coverage, LogDirs, NO_SIZES, Part, PlacementDetails, Row},
@@ -193,7 +194,7 @@ fn topics_from(field: &Field<'_>) -> Result<Vec<PlannedTopic>, Error> {
 fn manual_findings(topics: &[PlannedTopic], judge: &Judge<'_>) -> Result<Vec<Finding>, Error> {
     let mut rows = Vec::new();
     for topic in topics {
-        for ((_, replicas), partition) in topic.manual.iter().flat_map(|lists| lists.partitions()).zip(0..) {
+        for ((_, replicas), partition) in topic.manual.iter().flat_map(Assignment::partitions).zip(0..) {
             rows.push(Row { topic: &topic.name, partition, replicas, log_dirs: None, removing: 0 });
         }
     }
