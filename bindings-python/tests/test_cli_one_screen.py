@@ -157,9 +157,10 @@ def test_a_placement_prints_and_shows_its_errors_as_errors():
     cluster = saved(placed_by_kafka((2, 2, 2)))
     lines = str(cluster.place([library.Topic("topic-0", 24, 3)])).splitlines()
     assert lines[0] == "placement of topic-0: 24 partitions, replication factor 3"
-    assert lines[1].startswith("error CREATION_REJECTED: ")
+    (error,) = [line.removeprefix("error: ") for line in lines if line.startswith("error: ")]
     shown = podstripe("place", *SOURCE, "--topic", "topic-0", "--partitions", 24, "--replication-factor", 3).out
-    assert set(lines) <= set(shown.splitlines()) and "podstripe apply" not in shown
+    assert {lines[0], f"error CREATION_REJECTED: {error}"} <= set(shown.splitlines())
+    assert "podstripe apply" not in shown
 
 
 def test_a_result_without_an_overview_prints_its_warnings():

@@ -120,7 +120,7 @@ export function carried(api) {
       );
       same(cluster.rules, [canary]);
       const grown = cluster.addPartitions("orders", 4, { seed: 1 });
-      const { verdict, findings, notChecked: _skipped, ...unchecked } = grown;
+      const { verdict, findings, notChecked: _skipped, overview: _summary, ...unchecked } = grown;
       same([verdict, findings], ["fine", []]);
       const { existingReplicas, ...added } = grown.topics[0];
       same(
