@@ -134,9 +134,19 @@ export interface Topic {
   configs?: Readonly<Record<string, string | number | bigint | boolean | readonly string[]>> | null;
   /** The expected size of one copy of the whole topic. */
   expectedBytes?: Wide | null;
+  /** The brokers of each new partition, in place of the placer's choice. They are checked like any placement. */
+  replicaAssignment?: ReplicaAssignment | null;
 }
 
-/** A topic whose replication factor comes from the cluster or from `defaultReplicationFactor`. */
+/** Replica lists, preferred leader first: in partition order, by partition, or as Kafka's text `1:2,2:3`. */
+export type ReplicaAssignment =
+  | readonly (readonly number[])[]
+  | readonly { partition: number; replicas: readonly number[] }[]
+  | Readonly<Record<number, readonly number[]>>
+  | ReadonlyMap<number, readonly number[]>
+  | string;
+
+/** A topic whose replication factor comes from the cluster, from its own lists or from `defaultReplicationFactor`. */
 export interface TopicWithDefaults extends Omit<Topic, "replicationFactor"> {
   replicationFactor?: number | null;
 }

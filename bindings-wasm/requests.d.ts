@@ -966,7 +966,14 @@ export interface PreflightRequest {
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
   /** Topics to create. One replaces a current topic of the same name. */
-  topics?: readonly { name: string; partitions: number; replicationFactor: number }[] | null;
+  topics?:
+    | readonly {
+        name: string;
+        partitions: number;
+        replicationFactor: number;
+        replicaAssignment?: readonly (readonly number[])[] | string | null;
+      }[]
+    | null;
   /** The replication factors to check. Defaults to those of the topics, or to 3 if there are none. */
   replicationFactors?: readonly number[] | null;
   /** Whether to check `__consumer_offsets` and `__transaction_state` if the input lacks them. Defaults to true. */

@@ -146,7 +146,8 @@ export type WarningCode =
   | "SINGLE_REPLICA"
   | "SUSPECT_BROKER"
   | "RULE_CONFLICT"
-  | "RACK_RETIRING";
+  | "RACK_RETIRING"
+  | "ISOLATION_BROKEN";
 /** A stable code to match on. See docs/codes.md. */
 export type FindingCode =
   | "ALREADY_UNDER_MIN_ISR"
@@ -773,6 +774,8 @@ export interface Placement {
   findings?: Finding[];
   /** The checks that were skipped for lack of input. */
   notChecked?: NotChecked[];
+  /** The result in a few lines for people. It comes with the verdict. */
+  overview?: Overview;
 }
 /** The brokers that may host a group of partitions. */
 export interface EligibleSet {
@@ -803,6 +806,8 @@ export interface PlacedTopic {
   partitionBytesNumber?: SafeInteger;
   /** The replicas of the partitions that a growing topic already has, if the cluster shows them. */
   existingReplicas?: number[][];
+  /** True if the replicas are the topic's own `replicaAssignment`. */
+  manual?: boolean;
   error?: undefined;
 }
 /** Consecutive partitions that were placed together over one set of brokers. */
@@ -960,7 +965,7 @@ export interface ExistingTopic {
 }
 /** A setting in which a topic differs from its file. */
 export interface TopicDifference {
-  /** `"partitions"`, `"replicationFactor"`, or the name of a config. */
+  /** `"partitions"`, `"replicationFactor"`, `"replicaAssignment"`, or the name of a config. Replica lists are written as in `1:2,2:3`, for the partitions that both sides have. */
   name: string;
   /** The value in the cluster. */
   current: string;
@@ -990,6 +995,30 @@ export interface NotChecked {
   what: string;
   /** The input that the check requires. */
   needs: string;
+}
+/** A result in a few lines for people, as the command shows it. The wording may change in any release. */
+export interface Overview {
+  /** The answer in one line. */
+  headline: string;
+  /** The main figures. */
+  lines: OverviewLine[];
+  /** The skipped checks that no line mentions. */
+  notChecked: NotChecked[];
+  /** All of the above as plain text, with one line for each cause of findings. */
+  text: string;
+}
+/** One figure of an overview. */
+export interface OverviewLine {
+  /** What the line is about, such as `fullest disk`. */
+  label: string;
+  /** The figure, in words. */
+  text: string;
+  /** How much attention the figure needs, or `null` if it needs none. */
+  severity?: "info" | "warning" | "error";
+  /** The exact value of the rounded size that ends the text, or `null` if it ends otherwise. */
+  bytes?: string;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber?: SafeInteger;
 }
 /** The brokers parsed from an input. */
 export interface BrokersText {
@@ -1394,30 +1423,6 @@ export interface PlanGoal {
   someTopics?: boolean;
   /** Whether a limit has left part of the work for another plan. */
   partial?: boolean;
-}
-/** A result in a few lines for people, as the command shows it. The wording may change in any release. */
-export interface Overview {
-  /** The answer in one line. */
-  headline: string;
-  /** The main figures. */
-  lines: OverviewLine[];
-  /** The skipped checks that no line mentions. */
-  notChecked: NotChecked[];
-  /** All of the above as plain text, with one line for each cause of findings. */
-  text: string;
-}
-/** One figure of an overview. */
-export interface OverviewLine {
-  /** What the line is about, such as `fullest disk`. */
-  label: string;
-  /** The figure, in words. */
-  text: string;
-  /** How much attention the figure needs, or `null` if it needs none. */
-  severity?: "info" | "warning" | "error";
-  /** The exact value of the rounded size that ends the text, or `null` if it ends otherwise. */
-  bytes?: string;
-  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
-  bytesNumber?: SafeInteger;
 }
 /** A plan split into batches that run one after another. */
 export interface Batches {

@@ -19,7 +19,7 @@ use crate::{
     errors::raised,
     files::text_of,
     names::snake_case,
-    placement::Placement,
+    placement::{Placement, TopicPlacement},
 };
 
 /// A request as the core reads it. What Python cannot say exactly stays what it is, and the core refuses it by name.
@@ -93,15 +93,18 @@ impl<'py> Converter<'py> {
         if let Ok(dict) = object.cast::<PyDict>() {
             return self.map(dict.iter(), depth);
         }
+        // It passes for a dataclass, but its fields leave out what a check needs.
+        if let Ok(placement) = object.cast::<Placement>() {
+            return Ok(Value::Text(placement.get().to_json(object.py())?));
+        }
+        if object.is_instance_of::<TopicPlacement>() {
+            return self.attributes(object, depth);
+        }
         if let Some(fields) = self.fields_of(object)? {
             return self.dataclass(object, &fields, depth);
         }
         if let Ok(rows) = object.cast::<Rows>() {
             return rows.get().value(object.py(), &mut self.budget, depth);
-        }
-        // Its own topics are objects for people to read; every call takes its text.
-        if let Ok(placement) = object.cast::<Placement>() {
-            return Ok(Value::Text(placement.get().to_json(object.py())?));
         }
         if let Some(text) = text_of(object)? {
             return Ok(Value::Text(text));

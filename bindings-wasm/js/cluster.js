@@ -6,7 +6,7 @@ import { CLUSTER } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { Models, dueForSnapshot } from "./models.js";
 import { seeded } from "./seed.js";
-import { INSPECT, describeCluster } from "./summary.js";
+import { INSPECT, describeCluster, withSummary } from "./summary.js";
 
 /** @import { Call, Engine, Source } from "./models.js" */
 
@@ -182,7 +182,7 @@ export function withClusters(api, reserve) {
     const placed = run("place");
     /** @type {any} */
     let checked;
-    for (const field of "verdict" in placed ? [] : ["verdict", "findings", "notChecked"]) {
+    for (const field of "verdict" in placed ? [] : ["verdict", "findings", "notChecked", "overview"]) {
       Object.defineProperty(placed, field, {
         configurable: true,
         get: () => (checked ??= run("checkedPlace"))[field],
@@ -191,7 +191,7 @@ export function withClusters(api, reserve) {
         },
       });
     }
-    return placed;
+    return withSummary(placed);
   }
 
   return { ...api, load, place };

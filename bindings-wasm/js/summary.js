@@ -16,12 +16,18 @@ function summary() {
  */
 export function parseResult(text) {
   const result = JSON.parse(text);
-  if (typeof result?.overview?.text === "string") {
-    // These are not enumerable, so copies and comparisons see plain data.
-    const method = { value: summary, writable: true, configurable: true };
-    Object.defineProperties(result, { [INSPECT]: method, toString: method });
-  }
-  return result;
+  return typeof result?.overview?.text === "string" ? withSummary(result) : result;
+}
+
+/**
+ * Makes a result print as its overview, without reading that yet.
+ *
+ * @param {any} result
+ */
+export function withSummary(result) {
+  // These are not enumerable, so copies and comparisons see plain data.
+  const method = { value: summary, writable: true, configurable: true };
+  return Object.defineProperties(result, { [INSPECT]: method, toString: method });
 }
 
 /**

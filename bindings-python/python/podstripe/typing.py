@@ -124,7 +124,7 @@ TextLike: TypeAlias = str | PathLike[str] | Readable | Loaded
 
 BrokersLike: TypeAlias = (
     TextLike
-    | Sequence[Broker | Mapping[str, Any] | HasId]
+    | Sequence[Broker | Mapping[str, Any] | HasId | int]
     | Mapping[int, Mapping[str, Any]]
     | Mapping[str, Any]
     | HasNodes

@@ -142,7 +142,8 @@ class TopicDifference:
     """A setting in which a topic differs from its file."""
 
     name: str
-    """`"partitions"`, `"replicationFactor"`, or the name of a config."""
+    """`"partitions"`, `"replicationFactor"`, `"replicaAssignment"`, or the name of a config. Replica lists are written
+    as in `1:2,2:3`, for the partitions that both sides have."""
     current: str
     """The value in the cluster."""
     desired: str

@@ -186,6 +186,7 @@ WarningCode = Literal[
     "SUSPECT_BROKER",
     "RULE_CONFLICT",
     "RACK_RETIRING",
+    "ISOLATION_BROKEN",
 ]
 """A stable code to match on. See docs/codes.md."""
 

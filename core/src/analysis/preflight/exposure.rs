@@ -20,13 +20,15 @@ pub struct PlannedTopic {
     pub replication_factor: u32,
     /// Whether the topic is absent from the request and assumed to have Kafka's defaults.
     pub assumed: bool,
+    /// The topic's own replica lists.
+    pub(crate) manual: Option<crate::placement::Assignment>,
 }
 
 impl PlannedTopic {
     /// Creates a topic named in the request.
     #[must_use]
     pub fn new(name: impl Into<String>, partitions: u32, replication_factor: u32) -> Self {
-        Self { name: name.into(), partitions, replication_factor, assumed: false }
+        Self { name: name.into(), partitions, replication_factor, assumed: false, manual: None }
     }
 
     /// Creates a topic that Kafka is assumed to create automatically.

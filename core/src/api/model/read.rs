@@ -156,7 +156,7 @@ fn read_argument(
         (Some(Subject::Quorum), Value::Text(text)) if text.trim_start().starts_with('{') => {
             facts = quorum_in(field, readers)?;
         }
-        (Some(Subject::Quorum), Value::Text(text)) if text.trim().contains(['\n', ':']) => {
+        (Some(Subject::Quorum), Value::Text(text)) if text.trim().contains(['\n', ':', '.', '/']) => {
             facts = (readers.quorum)(&field.path(), text)?;
         }
         (Some(Subject::Quorum), _) => facts.snapshot.quorum = Some(Quorum::new(ids_from_input(field)?)),

@@ -20,23 +20,44 @@ use crate::{
 /// The bits of a seed that count, as in Kafka's placer.
 const SEED_MASK: u64 = (1 << 48) - 1;
 
-/// Places the topics with the largest partitions first, because small ones can even out what those leave.
+/// Counts the topics that have their own lists, and then places those with the largest partitions first, because small
+/// ones can even out what those leave.
 pub(crate) fn balance(request: BalanceRequest<'_>) -> Balanced {
     let BalanceRequest { topics, sizes, candidates, seed, .. } = request;
     let mut load = ClusterLoad::new(request);
     let before = load.rows();
     let mut assignments = vec![Assignment::default(); topics.len()];
     let mut work: Vec<_> = topics.iter().zip(&mut assignments).collect();
-    work.order_by_key(|(topic, _)| Reverse(topic.bytes));
+    work.order_by_key(|(topic, _)| (topic.manual.is_none(), Reverse(topic.bytes)));
     for (topic, assignment) in work {
         let seed = (seed.cast_unsigned() & SEED_MASK) ^ (u64::from(topic.specs.start) << 32);
         let placing = load.begin(topic, sizes, Dice(xxh3_64_with_seed(topic.name.as_bytes(), seed)));
-        *assignment = load.place(topic, candidates, placing);
+        *assignment = match topic.manual {
+            Some(lists) => {
+                load.add_manual(lists, placing);
+                lists.clone()
+            }
+            None => load.place(topic, candidates, placing),
+        };
     }
     Balanced { assignments, before, after: load.rows() }
 }
 
 impl ClusterLoad<'_> {
+    fn add_manual(&mut self, lists: &Assignment, mut placing: Placing) {
+        for (_, replicas) in lists.partitions() {
+            for id in replicas {
+                self.add_replica(self.index(*id), &mut placing);
+            }
+            let mut indexes = replicas.iter().filter_map(|id| self.judge.index().place(*id));
+            let Some(leader) = indexes.next() else { continue };
+            self.totals.add_led(leader, placing.partition());
+            if let Some(heir) = indexes.next() {
+                self.totals.add_heir(leader, heir, placing.partition());
+            }
+        }
+    }
+
     /// Places a topic's partitions set by set. `candidates` has the brokers of each eligible set that may get replicas.
     fn place(
         &mut self,

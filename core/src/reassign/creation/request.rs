@@ -42,6 +42,8 @@ pub(crate) struct NewPartitions<'a> {
     pub(crate) replication_factor: i16,
     /// The stated size of each replica.
     pub(crate) bytes: Option<u64>,
+    /// The topic's own replica lists, whose brokers are all registered. They only add to the load.
+    pub(crate) manual: Option<&'a Assignment>,
 }
 
 /// The chosen replicas, and the load of each broker before and after.

@@ -31,6 +31,8 @@ def resolving_commands(existing: Sequence[ExistingTopic], given: Arguments) -> I
                 yield f"# Kafka cannot remove partitions: declare {difference.current} for {topic.name}"
             elif difference.name == "replicationFactor":
                 by_factor.setdefault(difference.desired, []).append(f"--topic={topic.name}")
+            elif difference.name == "replicaAssignment":
+                yield f"# place moves no replicas: reassign {topic.name} with a plan, or declare its current lists"
             else:
                 # The tool splits at commas and equal signs, except in brackets.
                 is_plain = difference.desired and not {",", "="} & set(difference.desired)
