@@ -6,6 +6,7 @@ mod answer;
 mod call;
 mod columns;
 mod convert;
+mod dataclass;
 mod deprecated;
 mod errors;
 mod files;
