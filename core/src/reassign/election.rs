@@ -8,7 +8,9 @@ use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{BrokerStatus, Feasibility, KafkaVersion, Sizes, by_name, is_electable, located, topics_of},
+    analysis::{
+        BrokerStatus, Feasibility, KafkaVersion, Overview, Sizes, by_name, is_electable, located, topics_of,
+    },
     cluster::BrokerId,
     error::{count_of, listed},
     sorting::OrderBy as _,
@@ -42,6 +44,8 @@ pub struct Election {
     pub partitions: Vec<Elected>,
     /// Notes about the result.
     pub notes: Vec<Note>,
+    /// The election in words.
+    pub overview: Overview,
 }
 
 /// Returns the partitions not led by their preferred leader. If a plan is given, considers only its partitions, after

@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{Reassignment, located, topics_of},
+    analysis::{Overview, Reassignment, located, topics_of},
     error::{Error, ErrorCode, listed},
     state::{ClusterState, PartitionState, Plan, PlanEntry, Row, TopicState},
     value::{Note, NoteCode, brief},
@@ -20,6 +20,8 @@ pub struct Rollback {
     pub plan: Plan,
     /// Notes about the result.
     pub notes: Vec<Note>,
+    /// The rollback in words.
+    pub overview: Overview,
 }
 
 /// The current partition of each row of a plan, in the plan's order.

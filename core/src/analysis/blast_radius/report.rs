@@ -23,9 +23,9 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerIndex, Bytes, Condition, Coordinates, GroupCoordinator, NamedBrokers, Radius, SetRadius, Share,
-        TopicConditions, TouchedTopic, WhatIf, WhatIfChoices, brokers_by_pod, brokers_by_rack, by_name,
-        leader_of, min_isr,
+        BrokerIndex, Bytes, Condition, Coordinates, GroupCoordinator, NamedBrokers, Overview, Radius,
+        SetRadius, Share, TopicConditions, TouchedTopic, WhatIf, WhatIfChoices, brokers_by_pod,
+        brokers_by_rack, by_name, leader_of, min_isr,
         partitions::condition::in_sync,
         place_of,
         what_if::{TopicKinds, canary_exempts, what_if},
@@ -118,6 +118,8 @@ pub struct BlastRadius {
     /// The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write rates.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub writes: Option<Share>,
+    /// The blast radius in words. In the npm entry `podstripe/blast-radius`, it has only a short headline.
+    pub overview: Overview,
 }
 
 /// Computes the blast radius of a set of brokers, except [`BlastRadius::indirect`].
@@ -175,6 +177,7 @@ pub(crate) fn blast_radius(
         groups: Vec::new(),
         indirect: None,
         writes: None,
+        overview: Overview::default(),
         notes: strangers
             .as_ref()
             .filter(|strangers| !strangers.is_empty())

@@ -73,6 +73,9 @@ impl NotChecked {
     /// The same for the partitions that a partial listing omits.
     pub(crate) const UNLISTED: Self =
         Self { what: "what the plan changes in unlisted partitions", needs: "the current assignment" };
+    /// Whether the second assignment of a diff can be reached.
+    pub(crate) const FINISHING: Self =
+        Self { what: "whether the moves can finish", needs: "the brokers and the current assignment" };
     /// Whether new partitions follow those that the cluster has.
     pub(crate) const EXISTING: Self =
         Self { what: "whether the new partitions exist already", needs: "a snapshot with all topics" };

@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::hasher::TopicHasher;
 use crate::{
-    analysis::{Group, GroupType, Racks, by_name, check_whole, group_hash},
+    analysis::{Group, GroupType, Overview, Racks, by_name, check_whole, group_hash},
     cluster::Cluster,
     error::{Error, ErrorCode},
     limits::MAX_STEPS,
@@ -70,6 +70,8 @@ pub struct TopicHashes {
     pub groups: Vec<GroupHash>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The number of known hashes, in words.
+    pub overview: Overview,
 }
 
 /// A hash in hexadecimal.
@@ -104,7 +106,7 @@ pub fn topic_hashes(cluster: &Cluster, state: &ClusterState, groups: &[Group]) -
         });
     }
     let groups = groups.iter().map(|group| of_group(group, &known)).collect();
-    Ok(TopicHashes { topics, groups, notes: Vec::new() })
+    Ok(TopicHashes { topics, groups, ..TopicHashes::default() })
 }
 
 fn hash_of(id: TopicId, topic: &TopicState, racks: &Racks<'_>) -> i64 {

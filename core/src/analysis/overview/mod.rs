@@ -2,4 +2,5 @@
 
 mod costs;
 pub(super) mod summary;
+mod text;
 pub(super) mod units;

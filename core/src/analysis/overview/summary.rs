@@ -4,11 +4,14 @@ use alloc::{format, string::String, vec::Vec};
 use core::fmt;
 use serde::Serialize;
 
-use super::units::size_text;
+use super::{
+    text::{one_line, one_screen},
+    units::size_text,
+};
 use crate::{
     analysis::{Cause, Finding, FindingCode, NotChecked, Severity},
     error::count_of,
-    value::Decimal,
+    value::{Decimal, Note},
 };
 
 /// A result in a few lines for people, as the command shows it. The wording may change in any release.
@@ -23,7 +26,7 @@ pub struct Overview {
     pub lines: Vec<OverviewLine>,
     /// The skipped checks that no line mentions.
     pub not_checked: Vec<NotChecked>,
-    /// All of the above as plain text, with one line for each cause of findings.
+    /// All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB.
     pub text: String,
 }
 
@@ -128,6 +131,19 @@ impl<'a> Problems<'a> {
         }
     }
 
+    /// Returns a headline that gives the `subject`, and then counts the errors and warnings if there are any.
+    pub(crate) fn after(self, subject: String) -> String {
+        match self.count() {
+            Some(count) => format!("{subject}; {count}"),
+            None => subject,
+        }
+    }
+
+    /// Returns a line for each cause.
+    pub(crate) fn lines(self) -> Vec<String> {
+        self.groups().iter().map(|group| self.describe(group)).collect()
+    }
+
     fn describe(self, group: &Group<'_>) -> String {
         let Finding { severity, message, cause, .. } = group.first;
         let severity = severity.word();
@@ -147,12 +163,47 @@ impl Overview {
         not_checked: Vec<NotChecked>,
         problems: Problems<'_>,
     ) -> Self {
+        Self::with_remarks(headline, lines, not_checked, &problems.lines())
+    }
+
+    /// Creates the overview of a result that has no findings, so that only its notes can qualify it.
+    pub(crate) fn with_notes(
+        headline: String,
+        lines: Vec<OverviewLine>,
+        not_checked: Vec<NotChecked>,
+        notes: &[Note],
+    ) -> Self {
+        Self::with_remarks(headline, lines, not_checked, &Self::note_lines(notes))
+    }
+
+    /// Creates an overview whose text has `remarks` below the figures, the most important first.
+    pub(crate) fn with_remarks(
+        mut headline: String,
+        mut lines: Vec<OverviewLine>,
+        not_checked: Vec<NotChecked>,
+        remarks: &[String],
+    ) -> Self {
+        headline = one_line(&headline);
         let width = lines.iter().map(|line| line.label.len()).max().unwrap_or(0);
         let mut text = Vec::from([headline.clone()]);
-        text.extend(lines.iter().map(|line| format!("  {:width$}  {}", line.label, line.text)));
-        text.extend(problems.groups().iter().map(|group| problems.describe(group)));
-        text.extend(not_checked.iter().map(|it| format!("not checked: {} (needs {})", it.what, it.needs)));
-        Self { headline, lines, not_checked, text: text.join("\n") }
+        for line in &mut lines {
+            line.text = one_line(&line.text);
+            text.push(format!("  {:width$}  {}", line.label, line.text));
+        }
+        text.extend_from_slice(remarks);
+        let unknown: Vec<String> =
+            not_checked.iter().map(|it| format!("not checked: {} (needs {})", it.what, it.needs)).collect();
+        Self { headline, lines, not_checked, text: one_screen(&text, &unknown) }
+    }
+
+    /// Creates an overview that has only a headline, for a module that must stay small.
+    pub(crate) fn of_headline(headline: String) -> Self {
+        Self { text: headline.clone(), headline, ..Self::default() }
+    }
+
+    /// Returns the remarks for these notes.
+    pub(crate) fn note_lines(notes: &[Note]) -> Vec<String> {
+        notes.iter().map(|note| format!("note: {}", note.message)).collect()
     }
 }
 

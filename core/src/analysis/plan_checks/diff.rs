@@ -21,7 +21,7 @@ use core::cmp::Ordering;
 use serde::Serialize;
 
 use crate::{
-    analysis::{BrokerIndex, DirectoryMove, DirectoryMoves, Finding},
+    analysis::{BrokerIndex, DirectoryMove, DirectoryMoves, Finding, Overview},
     cluster::BrokerId,
     sorting::OrderBy as _,
     state::{Row, missing},
@@ -71,6 +71,8 @@ pub struct Diff {
     pub findings: Vec<Finding>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The differences in words.
+    pub overview: Overview,
 }
 
 /// Change counts across all partitions.

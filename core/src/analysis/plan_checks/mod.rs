@@ -5,6 +5,7 @@ pub(super) mod change;
 mod config_values;
 pub(super) mod creation;
 pub(super) mod diff;
+mod diff_overview;
 pub(super) mod directory_moves;
 mod failed_replicas;
 pub(super) mod in_sync;

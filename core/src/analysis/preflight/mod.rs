@@ -20,6 +20,7 @@ mod capacity;
 mod demand;
 mod even;
 mod exposure;
+mod overview;
 mod readiness;
 mod scenario;
 pub(crate) mod spare;
@@ -41,8 +42,8 @@ use self::{
     scenario::PodScenarios,
 };
 use super::{
-    Counts, Finding, FindingCode, NotChecked, PodDisk, Severity, VACUOUS, Verdict, WhatIf, WhatIfChoices,
-    brokers_by_pod,
+    Counts, Finding, FindingCode, NotChecked, Overview, PodDisk, Severity, VACUOUS, Verdict, WhatIf,
+    WhatIfChoices, brokers_by_pod,
     partitions::checks::pod_racks_narrow,
     unknown_name,
     what_if::{self, canary_exempts},
@@ -107,6 +108,8 @@ pub struct Preflight {
     pub notes: Vec<Note>,
     /// The data that each pod holds under the rules. Empty without rules, current topics or replica sizes.
     pub disks: Vec<PodDisk>,
+    /// The check in words: whether topics can be created, and their exposure and load under the rules.
+    pub overview: Overview,
 }
 
 /// Predicts problems with existing or planned `topics`. `factors` lists the replication factors to check in ascending
@@ -200,6 +203,7 @@ pub(crate) fn preflight(
         not_checked,
         notes: Vec::new(),
         disks: Vec::new(),
+        overview: Overview::default(),
     }
 }
 

@@ -27,6 +27,7 @@ mod containment;
 mod creation;
 mod groups;
 mod options;
+mod overview;
 
 use alloc::{format, string::String, vec, vec::Vec};
 use serde::Serialize;
@@ -44,7 +45,7 @@ use self::{
     creation::Factors,
 };
 use super::{
-    Coordinates, Counts, Finding, FindingCode, Judge, NotChecked, Severity, Share, Verdict,
+    Coordinates, Counts, Finding, FindingCode, Judge, NotChecked, Overview, Severity, Share, Verdict,
     blast_radius::{
         counts::Tally,
         disjoint_sets::{DisjointSets, Hosting},
@@ -124,6 +125,8 @@ pub struct Rollout {
     pub counts: Counts,
     /// Why brokers must wait, and the risks that remain.
     pub findings: Vec<Finding>,
+    /// The order in words: the pods, the first and the largest step, and the brokers that must wait.
+    pub overview: Overview,
 }
 
 /// Computes the restart order for a cluster.

@@ -31,7 +31,7 @@ use serde::Serialize;
 
 use super::missing::{Hosted, MissingReplica};
 use crate::{
-    analysis::place_of,
+    analysis::{Overview, place_of},
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
     sorting::OrderBy as _,
@@ -116,6 +116,8 @@ pub struct Strays {
     pub stray_bytes_by_broker: BTreeMap<BrokerId, Decimal>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The result in words.
+    pub overview: Overview,
 }
 
 /// Whether the metadata shows every topic of the cluster.
@@ -181,7 +183,7 @@ pub fn find_strays(state: &ClusterState, disks: &Disks, completeness: Completene
     if completeness == Completeness::Unstated && !has_all_topics && !unknown.is_empty() {
         let message = format!(
             "the listing lacks the topics or partitions of {}, and may be incomplete because internal topics \
-             are missing. If it is complete, set containsAllReplicas (--all-topics)",
+             are missing. If it is complete, set containsAllReplicas",
             count_of("log", unknown.len())
         );
         answer.notes.push(Note::new(NoteCode::ListingMayBePartial, message));

@@ -75,6 +75,7 @@ impl ClusterModel<'_> {
         found.notes = self.notes_on(&PARTS);
         (found.verdict, found.counts) =
             InputFindings::take(&mut found.notes, cluster).add_to(&mut found.findings);
+        found.summarize(cluster.brokers().len());
         Ok(found)
     }
 

@@ -4,8 +4,8 @@ use alloc::{string::String, vec::Vec};
 
 use crate::{
     analysis::{
-        self, BlastRadius, IndirectReach, Judge, WhatIfChoices,
-        blast_radius::report::blast_radius as blast_radius_of,
+        self, BlastRadius, IndirectReach, Judge, NotChecked, Overview, WhatIfChoices,
+        blast_radius::report::blast_radius as blast_radius_of, unknowns,
     },
     api::{
         model::{
@@ -70,6 +70,28 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without partitions, or for an unknown pod or rack; `BROKER_ID_NOT_REGISTERED`;
     /// `CONFLICTING_POD_RULES`.
     pub fn blast_radius(
+        &self,
+        failing: Option<&Failing>,
+        options: &BlastRadiusOptions,
+    ) -> Result<BlastRadius, Error> {
+        let mut found = self.count_blast_radius(failing, options)?;
+        let current = self.partitions()?;
+        let mut not_checked = Vec::new();
+        if !current.shows_isr() {
+            not_checked.push(NotChecked::IN_SYNC);
+        }
+        if unknowns::min_isr(&current.topics, self.min_isr, "").is_some() {
+            not_checked.push(NotChecked::MIN_ISR);
+        }
+        if found.set.is_none() && self.cluster.cluster.racks_unknown() {
+            not_checked.push(NotChecked::RACKS);
+        }
+        found.summarize(self.cluster.rules.as_slice(), not_checked);
+        Ok(found)
+    }
+
+    /// Returns the blast radius without its overview.
+    fn count_blast_radius(
         &self,
         failing: Option<&Failing>,
         options: &BlastRadiusOptions,
@@ -206,10 +228,23 @@ adapter! {
 /// `BROKER_ID_NOT_REGISTERED` for an id that is not in the cluster and has no replicas; `CONFLICTING_POD_RULES` for
 /// listed partitions; for groups, those of [`group_coordinators`](analysis::group_coordinators).
 pub fn blast_radius(request: &BlastRadiusRequest) -> Result<BlastRadius, Error> {
-    let options = BlastRadiusOptions {
-        what_if: Some(request.what_if.clone()),
-        list_partitions: request.list_partitions,
-        group_ids: request.group_ids.clone(),
-    };
-    request.facts().model().blast_radius(request.failing.as_ref(), &options)
+    request.facts().model().blast_radius(request.failing.as_ref(), &request.options())
+}
+
+impl BlastRadiusRequest {
+    /// Like [`blast_radius`], but the overview has only a short headline, so that a small binary omits its code.
+    #[doc(hidden)]
+    pub fn run_with_headline(&self) -> Result<BlastRadius, Error> {
+        let mut found = self.facts().model().count_blast_radius(self.failing.as_ref(), &self.options())?;
+        found.overview = Overview::of_headline(found.exposure());
+        Ok(found)
+    }
+
+    fn options(&self) -> BlastRadiusOptions {
+        BlastRadiusOptions {
+            what_if: Some(self.what_if.clone()),
+            list_partitions: self.list_partitions,
+            group_ids: self.group_ids.clone(),
+        }
+    }
 }

@@ -120,7 +120,9 @@ impl ClusterModel<'_> {
                     .then(|| unknowns::quorum("a step may stop a majority of its voters")),
             )
             .add_to(&mut order.findings);
-        Ok(Rollout { notes, ..order })
+        order.notes = notes;
+        order.summarize();
+        Ok(order)
     }
 }
 

@@ -44,6 +44,7 @@ impl ClusterModel<'_> {
             let message = "no racks are given, so the hashes assume brokers without racks";
             found.notes.push(Note::new(NoteCode::RacksUnknown, message));
         }
+        found.summarize();
         Ok(found)
     }
 }

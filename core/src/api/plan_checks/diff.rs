@@ -172,6 +172,7 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
         );
         diff.notes.push(Note::new(NoteCode::DirectoriesUnknown, message));
     }
+    diff.summarize(matches!(before, StateOrPlan::State(_)) && !brokers.is_empty());
     Ok(diff)
 }
 

@@ -6,7 +6,8 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerDisk, Cause, Counts, DiskUse, Finding, NotChecked, Proposal, Severity, Verdict, check_throttle,
+        BrokerDisk, Cause, Counts, DiskUse, Finding, NotChecked, Overview, Proposal, Severity, Verdict,
+        check_throttle,
     },
     api::{
         ValidateRequest, Validation,
@@ -127,7 +128,7 @@ impl ClusterModel<'_> {
         let Validation { mut findings, causes, not_checked, notes, disks, .. } = found;
         findings.extend(check_throttle(&rows, current, sizes, limits.throttle, Severity::Warning));
         let counts = Counts::ordered(&mut findings);
-        Ok(Batches {
+        let mut split = Batches {
             verdict: counts.verdict(),
             counts,
             findings,
@@ -136,7 +137,10 @@ impl ClusterModel<'_> {
             not_checked,
             notes: [notes, more].concat(),
             disks,
-        })
+            overview: Overview::default(),
+        };
+        split.summarize();
+        Ok(split)
     }
 }
 
@@ -208,6 +212,8 @@ pub struct Batches {
     pub notes: Vec<Note>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
+    /// The batches in words: their number, size and time.
+    pub overview: Overview,
 }
 
 /// Splits a plan into batches.

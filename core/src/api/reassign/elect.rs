@@ -45,6 +45,7 @@ impl ClusterModel<'_> {
             leave_out_harmful(&mut found, self.current()?, plan, sizes, &self.cluster.marks);
         }
         found.notes.splice(..0, self.notes_on(&PARTS));
+        found.summarize();
         Ok(found)
     }
 }

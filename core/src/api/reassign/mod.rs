@@ -2,6 +2,7 @@
 
 pub(super) mod batches;
 pub(super) mod elect;
+mod overview;
 pub(super) mod planners;
 mod pod_risks;
 pub(super) mod rebalance;

@@ -27,6 +27,7 @@ impl ClusterModel<'_> {
     pub fn rollback(&self, plan: &Plan) -> Result<Rollback, Error> {
         let mut rollback = reassign::rollback(self.current()?, plan)?;
         rollback.notes.splice(..0, self.notes_on(&[Part::Topics]));
+        rollback.summarize();
         Ok(rollback)
     }
 }

@@ -207,5 +207,6 @@ pub fn find_strays(request: &FindStraysRequest) -> Result<Strays, Error> {
         error.with_field(field).led_by(format_args!("{field}: "))
     })?;
     found.notes.splice(..0, notes.iter().cloned());
+    found.summarize();
     Ok(found)
 }

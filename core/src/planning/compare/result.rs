@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{FindingCode, PodDisk, Verdict},
+    analysis::{FindingCode, Overview, PodDisk, Verdict},
     cluster::BrokerId,
     error::Error,
     value::{Decimal, Note},
@@ -38,6 +38,8 @@ pub struct Comparison {
     pub choices: Vec<ComparedChoice>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The first choices in words.
+    pub overview: Overview,
 }
 
 /// A choice and its outcome.

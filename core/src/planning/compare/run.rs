@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerChange, DiskLimits, Finding, FindingCode, InputFindings, Judge, PodDisks,
+        BrokerChange, DiskLimits, Finding, FindingCode, InputFindings, Judge, Overview, PodDisks,
         impact::{Impact, Input, impact},
         plan_totals, with_pod_of,
     },
@@ -60,7 +60,7 @@ pub(crate) fn compare_on(request: &CompareRequest, sizes: &Sizes) -> Result<Comp
     let replicas: u64 = partitions.clone().map(|partition| partition.target_count() as u64).sum();
     let seeds: u64 = choices.iter().map(|choice| u64::from(choice.best_of)).sum();
     check_steps("choices", seeds.saturating_mul(replicas), "fewer seeds")?;
-    Ok(Comparison {
+    let mut comparison = Comparison {
         brokers: cluster.brokers().len() as u64,
         racks: racks_of(cluster, |_| true),
         topics: current.topics.len() as u64,
@@ -69,7 +69,10 @@ pub(crate) fn compare_on(request: &CompareRequest, sizes: &Sizes) -> Result<Comp
         pod: request.pod.clone(),
         choices: choices.iter().map(|choice| compared(request, sizes, choice)).collect(),
         notes: request.notes.clone(),
-    })
+        overview: Overview::default(),
+    };
+    comparison.summarize();
+    Ok(comparison)
 }
 
 /// Returns the number of racks of the wanted brokers, or `None` if racks are unknown. No rack counts as one.

@@ -18,6 +18,7 @@ use alloc::{string::String, sync::Arc, vec::Vec};
 use serde::Serialize;
 
 use crate::{
+    analysis::Overview,
     cluster::BrokerId,
     error::Error,
     placement::Spread,
@@ -51,6 +52,8 @@ pub struct Explanation {
     /// Notes about the cluster.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<crate::value::Note>,
+    /// What was placed and what failed, in words.
+    pub overview: Overview,
 }
 
 /// A broker as seen by the placer.

@@ -23,6 +23,7 @@ use super::{
     result::{ExplainedTopic, Explanation, Resonance, TopicExplanation, UnplacedTopic},
 };
 use crate::{
+    analysis::Overview,
     cluster::BrokerId,
     error::Error,
     limits::{MAX_EXPLAINED, MAX_LISTED},
@@ -94,7 +95,7 @@ pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
         .topics
         .into_iter()
         .map(|topic| explained(&reasons, topic, resonances.next().unwrap_or_default()));
-    Ok(Explanation {
+    let mut explanation = Explanation {
         seed: Decimal::from(request.seed),
         algorithm: placement.algorithm,
         spread: placement.spread,
@@ -102,7 +103,10 @@ pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
         topics: topics.collect(),
         warnings: placement.warnings,
         notes: Vec::new(),
-    })
+        overview: Overview::default(),
+    };
+    explanation.summarize();
+    Ok(explanation)
 }
 
 fn explained(reasons: &Reasons, topic: TopicAnswer, resonance: Vec<Resonance>) -> TopicExplanation {

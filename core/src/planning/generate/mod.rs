@@ -1,4 +1,5 @@
 //! Proposes a reassignment as `kafka-reassign-partitions --generate` does.
 
+mod overview;
 pub(crate) mod request;
 pub(crate) mod run;

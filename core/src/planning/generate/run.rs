@@ -28,7 +28,7 @@ use super::request::GenerateRequest;
 use crate::{
     analysis::{
         BlockKind, BrokerStatus, Cause, Feasibility, Finding, InputFindings, KafkaVersion, Known, NotChecked,
-        Proposal, Purpose, Review, Sizes,
+        Overview, Proposal, Purpose, Review, Sizes,
     },
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, listed, named},
@@ -78,6 +78,8 @@ pub struct Generated {
     pub causes: Vec<Cause>,
     /// The checks that were skipped for lack of input.
     pub not_checked: Vec<NotChecked>,
+    /// The plan in words.
+    pub overview: Overview,
 }
 
 /// Proposes an assignment.
@@ -123,6 +125,7 @@ pub(crate) fn generate_on(
     InputFindings::take(&mut generated.notes.clone(), &cluster.cluster)
         .explained_in(&mut generated.causes)
         .add_to(&mut generated.findings);
+    generated.summarize();
     Ok(generated)
 }
 
@@ -205,6 +208,7 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
         findings: Vec::new(),
         causes: Vec::new(),
         not_checked: Vec::new(),
+        overview: Overview::default(),
     })
 }
 
@@ -233,6 +237,7 @@ impl Serialize for Generated {
         let Self { current, proposed, warnings, notes, findings, causes, .. } = self;
         GeneratedData {
             not_checked: &self.not_checked,
+            overview: &self.overview,
             seed: proposed.seed.map(Decimal::from),
             algorithm: proposed.algorithm,
             spread: proposed.spread,
@@ -278,6 +283,8 @@ struct GeneratedData<'a> {
     causes: &'a [Cause],
     /// The checks that were skipped for lack of input.
     not_checked: &'a [NotChecked],
+    /// The plan in words.
+    overview: &'a Overview,
 }
 
 /// "; partitions would leave it: orders-9, orders-19", if there are any.
@@ -405,9 +412,8 @@ fn check_racks(place: &PlaceRequest) -> Result<(), Error> {
     }
     let lacking = named(&lacking).to_string();
     let message = format!(
-        "brokers: Not all brokers have rack information: {lacking} without. Add --disable-rack-aware in command line to \
-         make replica assignment without rack information ({}: false), or give the racks.",
-        Name("rackAware")
+        "brokers: Not all brokers have rack information: {lacking} without. Set rackAware to false to \
+         make replica assignment without rack information, or give the racks."
     );
     Err(Error::new(ErrorCode::RacksIncomplete, message).with_field("brokers").with_value(&lacking))
 }
@@ -439,10 +445,8 @@ fn factor_of(topic: &TopicState) -> Result<i16, Error> {
     if let (1, Some(factor)) = (counts.groups(), counts.lowest()) {
         return Ok(i16::try_from(factor).unwrap_or(i16::MAX));
     }
-    let message = format!(
-        "partitions have different numbers of replicas, {counts}; choose one with --replication-factor ({})",
-        Name("replicationFactor")
-    );
+    let message =
+        format!("partitions have different numbers of replicas, {counts}; choose one with replicationFactor");
     Err(Error::new(ErrorCode::InvalidReplicationFactor, message)
         .with_field("current")
         .with_value(&counts)
