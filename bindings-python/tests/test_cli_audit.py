@@ -94,14 +94,14 @@ class TestPreflight:
     def test_the_report(self) -> None:
         ended = podstripe(*self.JOB)
         assert (ended.code, ended.err) == (1, "")
-        assert ended.out.startswith("findings: 2 warnings, 2 info\n")
+        assert ended.out.startswith("findings: 1 problem (2 warnings)\n")
         assert "\n  canary        3  50       3         3      1  has a rule\n" in ended.out
         assert "\n       3  canary         3         3      1      0  + fits\n" in ended.out
         assert "  canary  all fenced         x fails     " in ended.out
         assert "  canary  all shutting down  ! spills    " in ended.out
         assert "\n  orders          20         2  10        10\n" in ended.out
         assert "\n  canary        3           2         6              2\n" in ended.out
-        assert "  most even: interval 2, or 3 brokers in the pod\n" in ended.out
+        assert "  most even     interval 2, or 3 brokers in the pod\n" in ended.out
 
     def test_a_pod_that_is_too_small(self) -> None:
         ended = podstripe("preflight", "--brokers", KIP, *CANARY, "--replication-factor", "3,4")
@@ -114,7 +114,7 @@ class TestPreflight:
 
     def test_without_rules_there_is_little_to_say(self) -> None:
         ended = podstripe("preflight", "--brokers", KIP)
-        assert (ended.code, ended.out.splitlines()[0]) == (0, "fine")
+        assert (ended.code, ended.out.splitlines()[0]) == (0, "fine: topics can be created on 6 brokers without a rule")
         # The load is mentioned only as a skipped check.
         assert "exposure" not in ended.out and "load" not in ended.out.replace("the load on pods", "", 1)
 
@@ -161,12 +161,14 @@ class TestBlastRadius:
     def test_the_numbers_come_first(self, placed: str) -> None:
         ended = podstripe(*self.JOB, stdin=placed)
         assert (ended.code, ended.err) == (0, "")
-        first, indirect, brokers, *_ = ended.out.splitlines()
+        first, *lines = ended.out.splitlines()
         assert first == (
             "pod canary can affect 2 of 20 partitions (10%): leader of 2; 2 offline and 2 below min ISR if it fails"
+            ", assuming that all replicas are in sync"
         )
-        assert indirect == "indirectly: group and transaction coordinators unknown; quorum unknown"
-        assert brokers == "3 brokers: 4,5,6"
+        assert "  indirectly  group and transaction coordinators unknown" in lines
+        assert "  quorum      not checked: needs the ids of its voters" in lines
+        assert "3 brokers: 4,5,6" in lines
         assert re.search(r"^  partitions currently led +2  20   10$", ended.out, re.M)
         assert re.search(r"^  partitions as preferred leader +2  20   10$", ended.out, re.M)
         assert "\n  stable        3      18  90   18  90       18  90             18       0 " in ended.out
@@ -178,7 +180,7 @@ class TestBlastRadius:
             (("--rack", "a", "--brokers", BROKERS), "rack a can affect 10 of 10 partitions (100%): leader of 4; "),
             (("--broker-list", "5,4"), "brokers 4,5 can affect 5 of 10 partitions (50%): leader of 2; "),
             (("--broker-list", 4), "broker 4 can affect 5 of 10 partitions (50%): leader of 1; "),
-            (("--brokers", BROKERS), "10 partitions: blast radius by pod and rack"),
+            (("--brokers", BROKERS), "10 partitions: one rack can affect up to 100%"),
         ],
     )
     def test_sets(self, options: Sequence[object], sentence: str) -> None:
@@ -206,7 +208,8 @@ class TestBlastRadius:
 
     def test_brokers_without_a_pod_are_named(self, fleet: str) -> None:
         ended = podstripe("blast-radius", "--brokers", FLEET, "--pods", FLEET_PODS, "--current", "-", stdin=fleet)
-        assert "without a pod, so eligible for the partitions of every pod: 1 broker: 30\n" in ended.out
+        assert "! without a pod  broker 30, so eligible for the partitions of every pod\n" in ended.out
+        assert "\n  without a pod: 1 broker: 30\n" in ended.out
 
     def test_json_is_the_library_s(self, placed: str) -> None:
         answer = library.blast_radius(
@@ -246,7 +249,7 @@ class TestOnATerminal:
     def test_sizes_that_have_no_room_are_counted(self, fleet: str, tmp_path: Path) -> None:
         plan = tmp_path / "plan.json"
         plan.write_text(fleet)
-        job = ("blast-radius", "--brokers", FLEET, "--current", plan)
+        job = ("blast-radius", "--brokers", FLEET, "--current", plan, "--all")
         assert "hidden columns: pod of 15, " in plain(on_terminal(*job, columns=100))
         assert "hidden columns" not in plain(on_terminal(*job, columns=200))
 

@@ -20,6 +20,12 @@ PLAN_SHOWN = """\
 4 partitions on both sides: 1 move (1 replica to copy), 2 reordered only, 1 unchanged, 1 preferred leader changes, \
 6 only in BEFORE, 1 only in AFTER
 
+  topics      new, orders
+  gains most  broker 1, from 5 to 7 replicas
+  loses most  broker 0, from 4 to 3 replicas
+
+not checked: whether the moves can finish (needs the brokers and the current assignment)
+
   broker  replicas  leaders
        0    4 -> 3   2 -> 2
        1    5 -> 7   2 -> 3

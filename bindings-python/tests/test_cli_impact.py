@@ -164,14 +164,14 @@ class TestOnATerminal:
         if columns >= 100:
             assert max(map(len, rows)) <= columns
 
-    def test_long_tables_are_windowed(self, tmp_path: Path) -> None:
+    def test_long_tables_need_all(self, tmp_path: Path) -> None:
         current, plan = tmp_path / "current.json", tmp_path / "plan.json"
         for file, broker in ((current, 0), (plan, 1)):
             rows = [{"topic": "t", "partition": at, "replicas": [broker]} for at in range(300)]
             file.write_text(json.dumps({"version": 1, "partitions": rows}))
         rule = ("--pods", COSTS / "pods.json", "--canary-name", "canary", "--canary-interval", 1)
         job = ("impact", plan, "--brokers", BROKERS, "--current", current, *rule)
-        assert "265 of 300 partitions hidden; --all shows them" in plain(on_terminal(*job, code=1))
+        assert "tables hidden: isolation; --all shows them" in plain(on_terminal(*job, code=1))
         assert "hidden" not in plain(on_terminal(*job, "--all", code=1))
 
 

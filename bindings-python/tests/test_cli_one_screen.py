@@ -5,6 +5,7 @@ import re
 import shlex
 import subprocess
 import sys
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -48,6 +49,14 @@ def test_every_report_fits_35_lines(size, is_down):
         ("audit", *RULE),
         ("drain", "--broker-list", 1, "--save", "plan.json"),
         ("validate", "plan.json"),
+        ("impact", "plan.json", "--throttle", "50MB", *RULE),
+        ("blast-radius", *RULE),
+        ("blast-radius", "--rack", "a", *RULE),
+        ("blast-radius", "--broker-list", 1, "--intervals", "2,5,10,20", "--pod-sizes", "3,6"),
+        ("rollout",),
+        ("rollout", *RULE),
+        ("preflight",),
+        ("preflight", *RULE),
         ("drain", "--rack", "a", *RULE),
         ("fill", "--broker-list", ",".join(map(str, new))),
         ("isolate", *RULE, "--throttle", "50MB"),
@@ -66,6 +75,16 @@ def test_every_report_fits_35_lines(size, is_down):
     for job in jobs:
         lines = screen(*job, *SOURCE)
         assert len(lines) <= 35 and max(map(len, lines)) <= 100, "\n".join(lines)
+    lines = screen("diff", "cluster.json", "plan.json")
+    assert len(lines) <= 35 and max(map(len, lines)) <= 100, "\n".join(lines)
+
+
+def test_a_terminal_names_the_tables_that_it_hides():
+    saved(placed_by_kafka((8, 8, 8), topics=60))
+    job = ("blast-radius", *SOURCE, "--rack", "a")
+    assert re.fullmatch("tables hidden: .*what if; --all shows them", screen(*job)[-1])
+    piped = podstripe(*job).out
+    assert "what if: " in piped and "topic-59 " in piped and "hidden" not in piped
 
 
 def test_a_terminal_shows_a_cause_once_and_a_pipe_every_row():
@@ -143,6 +162,10 @@ def test_printing_a_result_gives_the_summary_of_the_command():
         ("validate", "plan.json"): cluster.validate(planned),
         ("impact", "plan.json"): cluster.impact(planned),
         ("recommend",): cluster.recommend(),
+        ("blast-radius",): cluster.blast_radius(),
+        ("blast-radius", "--broker-list", 4): cluster.blast_radius(4),
+        ("rollout",): cluster.rollout(),
+        ("preflight",): cluster.preflight(),
     }
     for job, result in results.items():
         shown = " ".join(" ".join(screen(*job, *SOURCE, columns=400)).split())
@@ -164,7 +187,9 @@ def test_a_placement_prints_and_shows_its_errors_as_errors():
 
 def test_a_result_without_an_overview_prints_its_warnings():
     cluster = saved(placed_by_kafka((1, 1, 1)))
-    head, *problems = str(cluster.preflight(replication_factors=[4])).splitlines()
+    # That is how the pickle of an earlier release opens.
+    old = replace(cluster.preflight(replication_factors=[4]), overview=None)
+    head, *problems = str(old).splitlines()
     assert head.startswith("Preflight(") and problems[0].startswith("error POD_TOO_SMALL: ")
 
 

@@ -72,4 +72,5 @@ def blast_radius(
         from ..reports.plot import plot_exposure
 
         plot_exposure(answer.what_if, plot)
-    return Result(answer, lambda page: write_radius(page, answer, set(cluster.summary.isolated_pods)))
+    isolated = set(cluster.summary.isolated_pods)
+    return Result(answer, lambda page: write_radius(page, answer, isolated, has_what_if=bool(choices)))

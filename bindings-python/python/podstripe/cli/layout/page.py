@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import sys
 import textwrap
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from enum import Enum
 from typing import TYPE_CHECKING, NamedTuple, Protocol, TextIO
@@ -98,6 +98,9 @@ class Page(Protocol):
     def paragraph(self, text: str, tone: Tone = Tone.NORMAL) -> None:
         """Write a sentence, wrapped to the page."""
 
+    def height(self, write: Callable[[], object]) -> int:
+        """Returns the lines of a screen that a function would take, without showing them."""
+
     def paged(self) -> AbstractContextManager[object]:
         """Show what is written meanwhile a screen at a time, where somebody is there to turn the pages."""
 
@@ -158,6 +161,9 @@ class Pipe:
     def hint(self, what: str) -> str:
         return ""
 
+    def height(self, write: Callable[[], object]) -> int:
+        return 0
+
     def paged(self) -> AbstractContextManager[object]:
         return nullcontext()
 
@@ -190,6 +196,7 @@ class Terminal:
     details = "--all"
     """The option that shows what this page leaves out."""
     _LINES_AT_ONCE = 200
+    _is_measuring = False
 
     def __init__(self, window: Window) -> None:
         from rich.console import Console
@@ -234,6 +241,16 @@ class Terminal:
         wrapped = textwrap.wrap(printable(text), width, subsequent_indent="  ", break_on_hyphens=False)
         self.lines((Span(line, tone),) for line in wrapped)
 
+    def height(self, write: Callable[[], object]) -> int:
+        room = self.room
+        self._is_measuring = True
+        try:
+            write()
+            return room - self.room
+        finally:
+            self._is_measuring = False
+            self.room = room
+
     def paged(self) -> AbstractContextManager[object]:
         if self.window is not WHOLE:
             return nullcontext()
@@ -242,7 +259,8 @@ class Terminal:
         return self._console.pager(styles=True)
 
     def _write(self, block: object) -> None:
-        self._console.print(block, end="", soft_wrap=True)
+        if not self._is_measuring:
+            self._console.print(block, end="", soft_wrap=True)
 
 
 def printable(text: str) -> str:

@@ -8,7 +8,7 @@ from pathlib import Path
 from ... import Batch, Batches, Cluster
 from ..layout.byte_counts import size_cell
 from ..layout.durations import timed
-from ..layout.grid import Column, counted
+from ..layout.grid import Column
 from ..layout.listing import numbers, write_listing
 from ..layout.page import BLANK, Page, Span, Tone
 from .sections.broker_table import write_brokers
@@ -25,16 +25,11 @@ def write_batches(
     server: str | None,
 ) -> None:
     """Write a row for each batch, what is wrong with the plan, and how to execute the files."""
+    page.paragraph(answer.overview.headline, Tone.TITLE)
     if answer.batches:
-        partitions = sum(len(batch.plan.partitions) for batch in answer.batches)
-        added = sum(batch.replicas_added for batch in answer.batches)
-        count = f"{len(answer.batches)} {'batch' if len(answer.batches) == 1 else 'batches'}"
-        page.paragraph(f"{count}: {counted('partition', partitions)}, {counted('new replica', added)}", Tone.TITLE)
         page.lines([BLANK])
         rows = list(enumerate(answer.batches, 1))
         write_listing(page, rows, lambda picked: _columns(page, picked), noun="batch")
-    else:
-        page.paragraph("nothing to change", Tone.TITLE)
     write_problems(page, answer, answer.not_checked if cluster.brokers else ())
     write_brokers(page, cluster, disks=answer.disks)
     if files:

@@ -2,126 +2,78 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Sequence
 
-from ... import (
-    BlastRadius,
-    FailingSet,
-    GroupCoordinator,
-    IndirectReach,
-    QuorumReach,
-    Radius,
-    SetRadius,
-    Share,
-    TouchedTopic,
-)
+from ... import BlastRadius, FailingSet, GroupCoordinator, Radius, SetRadius, Share, TouchedTopic
+from ..._answer import unbuilt
 from ..layout.byte_counts import size_cell, size_heading, size_text
 from ..layout.grid import Column, counted
 from ..layout.listing import ids, numbers, write_listing
 from ..layout.page import BLANK, Page, Span, Tone, printable
+from ..layout.sections import write_sections
 from ..layout.summary import write_title
+from .sections.findings import write_not_checked
+from .sections.overview import write_overview
 from .sections.shares import Counted, count_cell, name_cell, percent_cell, share_columns, write_counts
 from .sections.what_if import write_what_if
 
-IDS_SHOWN = 24
-"""So many brokers or groups are named on a terminal."""
 
-
-def write_radius(page: Page, answer: BlastRadius, isolated: Collection[str]) -> None:
-    """The set first, in a sentence and in numbers; each pod and rack; other intervals and sizes; the topics."""
-    if answer.set is not None and answer.radius is not None:
-        page.paragraph(_sentence(answer.set, answer.radius, answer.writes), Tone.TITLE)
-        if answer.indirect is not None:
-            _write_indirect(page, answer.indirect)
-        page.paragraph(_brokers(page, answer.set.brokers), Tone.QUIET)
+def write_radius(page: Page, answer: BlastRadius, isolated: Collection[str], *, has_what_if: bool) -> None:
+    """Writes the overview and the tables. `has_what_if` is whether the user asked for other intervals or sizes."""
+    write_overview(page, answer.overview, Counter())
+    if answer.overview.not_checked:
         page.lines([BLANK])
-        write_counts(page, "if these brokers fail", _facts(page, answer.radius))
+        write_not_checked(page, answer.overview.not_checked)
+    if not page.is_brief:
+        _write_selection(page, answer)
+    sections: dict[str, Callable[[], object]] = {
+        "pods": lambda: _write_sets(page, "pod", answer.pods, isolated, answer.podless),
+        "racks": lambda: _write_sets(page, "rack", answer.racks, (), ()),
+        "topics": lambda: _write_topics(page, answer),
+    }
+    groups = {"groups": lambda: _write_groups(page, answer)}
+    what_if = {"what if": lambda: write_what_if(page, answer.what_if)}
+    if not page.is_brief:
+        write_sections(page, sections | groups, what_if)
+    elif has_what_if:
+        write_sections(page, groups | what_if | sections, {})
     else:
-        page.paragraph(_overview(answer), Tone.TITLE)
-    _write_sets(page, "pod", answer.pods, isolated)
-    if answer.podless:
-        page.paragraph(f"  {_podless(page, answer.podless)}", Tone.WARNING)
-    _write_sets(page, "rack", answer.racks, ())
-    if answer.topics:
+        write_sections(page, groups | sections, what_if)
+
+
+def _write_selection(page: Page, answer: BlastRadius) -> None:
+    """Writes the lists that the overview shortens, and all counts."""
+    if answer.set is None or answer.radius is None:
+        return
+    page.lines([BLANK])
+    page.paragraph(_brokers(answer.set.brokers), Tone.QUIET)
+    if answer.indirect is not None and (groups := answer.indirect.groups) is not None:
+        for what, names in (
+            ("could not commit", groups.unavailable),
+            ("already cannot commit", groups.already_unavailable),
+            ("would change coordinator", groups.failover),
+        ):
+            if names:
+                page.paragraph(f"{len(names)} of {counted('known group', groups.known)} {what}: {', '.join(names)}")
+    page.lines([BLANK])
+    write_counts(page, "if these brokers fail", _facts(page, answer.radius))
+
+
+def _brokers(brokers: Sequence[int]) -> str:
+    return f"{counted('broker', len(brokers))}: {ids(brokers)}"
+
+
+def _write_topics(page: Page, answer: BlastRadius) -> None:
+    if topics := unbuilt(answer, "topics"):
         write_title(page, "topics", "with a replica on these brokers")
-        write_listing(page, answer.topics, _topic_columns, noun="topic")
+        write_listing(page, topics, _topic_columns, noun="topic")
+
+
+def _write_groups(page: Page, answer: BlastRadius) -> None:
     if answer.groups:
         write_title(page, "groups", "coordinated by the leader of their __consumer_offsets partition")
         write_listing(page, answer.groups, lambda rows: _group_columns(rows, answer.set), noun="group")
-    if answer.what_if:
-        write_what_if(page, answer.what_if)
-
-
-def name_of_set(failing: FailingSet) -> str:
-    """`pod canary`, `rack a`, `brokers 1,2`."""
-    if failing.name is not None:
-        return f"{failing.kind} {printable(failing.name)}"
-    if len(failing.brokers) == 1:
-        return f"broker {failing.brokers[0]}"
-    return f"brokers {ids(failing.brokers)}" if len(failing.brokers) <= 6 else counted("broker", len(failing.brokers))
-
-
-def _sentence(failing: FailingSet, radius: Radius, writes: Share | None) -> str:
-    hosted = radius.hosted
-    share = f"{hosted.part} of {counted('partition', hosted.whole)} ({hosted.percent}%)"
-    if writes is not None:
-        share += f" and {writes.percent}% of the writes"
-    without = "if it fails" if failing.name is not None or len(failing.brokers) == 1 else "if they fail"
-    harm = f"{radius.offline.part} offline and {radius.below_min_isr.part} below min ISR {without}"
-    return f"{name_of_set(failing)} can affect {share}: leader of {radius.led.part}; {harm}"
-
-
-def _write_indirect(page: Page, reach: IndirectReach) -> None:
-    kinds = {"group": reach.group_coordinators, "transaction": reach.transaction_coordinators}
-    if reach.share_coordinators is not None:
-        kinds["share"] = reach.share_coordinators
-    parts = []
-    for kind, found in kinds.items():
-        if found is not None:
-            lost, already = found.unavailable, found.already_unavailable.part
-            text = f"{lost.part} of {lost.whole} {kind} coordinators unavailable, {found.failover.part} failing over"
-            parts.append(text + (f", {already} already unavailable" if already else ""))
-    if unknown := [kind for kind, found in kinds.items() if found is None]:
-        parts.append(f"{' and '.join(unknown)} coordinators unknown")
-    page.paragraph(f"indirectly: {'; '.join(parts)}; {_quorum(reach.quorum)}", Tone.TITLE)
-    if (groups := reach.groups) is None:
-        return
-    for what, names, tone in (
-        ("could not commit", groups.unavailable, Tone.BAD),
-        ("already cannot commit", groups.already_unavailable, Tone.BAD),
-        ("would change coordinator", groups.failover, Tone.WARNING),
-    ):
-        if names:
-            shown = names if page.plain else names[:IDS_SHOWN]
-            rest = f" and {len(names) - len(shown)} more" if len(shown) < len(names) else ""
-            share = f"{len(names)} of {counted('known group', groups.known)}"
-            page.paragraph(f"{share} {what}: {printable(', '.join(shown))}{rest}", tone)
-
-
-def _quorum(quorum: QuorumReach | None) -> str:
-    if quorum is None:
-        return "quorum unknown"
-    if not quorum.failing.whole:
-        return "no KRaft quorum"
-    majority = {True: "kept", False: "lost", None: "unknown"}[quorum.keeps_majority]
-    return f"{quorum.failing.part} of {counted('quorum voter', quorum.failing.whole)} down, majority {majority}"
-
-
-def _brokers(page: Page, brokers: Sequence[int]) -> str:
-    named = brokers if page.plain else brokers[:IDS_SHOWN]
-    more = len(brokers) - len(named)
-    rest = f" and {more} more" if more else ""
-    return f"{counted('broker', len(brokers))}: {ids(named)}{rest}"
-
-
-def _podless(page: Page, brokers: Sequence[int]) -> str:
-    return f"without a pod, so eligible for the partitions of every pod: {_brokers(page, brokers)}"
-
-
-def _overview(answer: BlastRadius) -> str:
-    some = (*answer.pods, *answer.racks)
-    of_all = counted("partition", some[0].partitions) if some else "no pods and no racks"
-    return f"{of_all}: blast radius by pod and rack" if some else of_all
 
 
 def _facts(page: Page, radius: Radius) -> list[Counted]:
@@ -146,7 +98,9 @@ def _facts(page: Page, radius: Radius) -> list[Counted]:
     return facts
 
 
-def _write_sets(page: Page, noun: str, sets: Sequence[SetRadius], isolated: Collection[str]) -> None:
+def _write_sets(
+    page: Page, noun: str, sets: Sequence[SetRadius], isolated: Collection[str], podless: Sequence[int]
+) -> None:
     if not any(row.name is not None for row in sets):
         return
     write_title(page, f"by {noun}", "partitions affected if all of its brokers fail")
@@ -169,6 +123,8 @@ def _write_sets(page: Page, noun: str, sets: Sequence[SetRadius], isolated: Coll
         ],
         noun=noun,
     )
+    if podless and not page.is_brief:
+        page.paragraph(f"  without a pod: {_brokers(podless)}", Tone.WARNING)
 
 
 def _coordinators(rows: Sequence[SetRadius]) -> list[Column]:

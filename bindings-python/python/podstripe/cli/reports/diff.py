@@ -2,53 +2,41 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 
-from ... import Diff, DiffSummary, PartitionChange
+from ... import Diff, PartitionChange
 from ..._answer import unbuilt
-from ..layout.grid import Column, counted
+from ..layout.grid import Column
 from ..layout.listing import ids, write_listing
 from ..layout.page import BLANK, Page, Span, Tone, printable
-from .sections.broker_table import write_brokers
-from .sections.findings import write_findings
+from ..layout.sections import HINT_LINES, write_sections
+from ..layout.window import FEWEST_ROWS
+from .sections.broker_table import FRAME_LINES, write_brokers
+from .sections.findings import write_findings, write_not_checked
+from .sections.overview import write_overview
 
 TONES = {"moved": Tone.MOVING, "reordered": Tone.QUIET, "added": Tone.GOOD, "removed": Tone.BAD}
 """How each kind of change is coloured."""
 
 
-def summary_line(summary: DiffSummary) -> str:
-    """The counts as a sentence, without those that are zero."""
-    total = summary.partitions
-    replicas = counted("replica", summary.replicas_added)
-    parts = [
-        (summary.partitions_with_data_move, f"{summary.partitions_with_data_move} move ({replicas} to copy)"),
-        (summary.partitions_order_only, f"{summary.partitions_order_only} reordered only"),
-        (summary.directory_moves, f"{counted('replica', summary.directory_moves)} to another log directory"),
-        (summary.unchanged, f"{summary.unchanged} unchanged"),
-        (summary.preferred_leader_changes, leaders_change(summary.preferred_leader_changes)),
-        (summary.replication_factor_changes, f"{summary.replication_factor_changes} with a new replication factor"),
-        (summary.only_before, f"{summary.only_before} only in BEFORE"),
-        (summary.only_after, f"{summary.only_after} only in AFTER"),
-    ]
-    said = ", ".join(text for count, text in parts if count)
-    return f"{counted('partition', total)} on both sides: {said}" if said else "no partitions on either side"
-
-
-def leaders_change(count: int) -> str:
-    """`1 preferred leader changes`."""
-    return f"{count} preferred {'leader changes' if count == 1 else 'leaders change'}"
-
-
 def write_diff(page: Page, found: Diff) -> None:
-    """Write the counts, the partitions that differ, brokers before and after, and what keeps a plan from finishing."""
-    page.paragraph(summary_line(found.summary))
-    if changes := unbuilt(found, "partitions"):
-        write_brokers(page, None, found.brokers)
+    """Writes the overview, what keeps a plan from finishing, the brokers, and the partitions that differ."""
+    write_overview(page, found.overview, Counter(finding.severity for finding in found.findings))
+    if found.findings or found.overview.not_checked:
+        page.lines([BLANK])
+    if found.findings:
+        write_findings(page, found)
+    write_not_checked(page, found.overview.not_checked)
+    if not (changes := unbuilt(found, "partitions")):
+        return
+
+    def write_partitions() -> None:
         page.lines([BLANK])
         write_changes(page, changes)
-    if found.findings:
-        page.lines([BLANK])
-        write_findings(page, found)
+
+    write_brokers(page, None, found.brokers, lines_below=min(len(changes), FEWEST_ROWS) + FRAME_LINES + HINT_LINES)
+    write_sections(page, {"partitions": write_partitions}, {})
 
 
 def write_changes(page: Page, changes: Sequence[PartitionChange]) -> None:

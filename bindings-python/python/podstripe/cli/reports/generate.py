@@ -24,7 +24,7 @@ def write_proposal(
 ) -> None:
     """Writes what changes, its cost, the findings, the brokers before and after, and what to run next."""
     count = len(unbuilt(generated.proposed, "partitions"))
-    page.paragraph(f"plan for {counted('partition', count)}, with seed {generated.seed}", Tone.TITLE)
+    page.paragraph(generated.overview.headline, Tone.TITLE)
     moved = changes.summary.partitions_with_data_move
     checked = check_as_apply(cluster, generated.proposed) if count else None
     lines = facts(page, checked.overview.lines if checked else ())

@@ -11,6 +11,7 @@ from ..layout.durations import timed
 from ..layout.grid import Column, counted, write_table
 from ..layout.listing import ids, numbers, without_repeats, write_listing
 from ..layout.page import Page, Span, Tone, printable
+from ..layout.sections import HINT_LINES, write_sections
 from ..layout.summary import write_title
 from .sections.broker_table import write_brokers
 from .sections.brokers import NONE
@@ -27,13 +28,16 @@ def write_costs(page: Page, cluster: Cluster, impact: Impact) -> None:
     """Write the costs of a plan."""
     write_overview(page, impact.overview, impact.counts)
     write_problems(page, impact, impact.not_checked)
-    write_brokers(page, cluster, disks=impact.disks)
-    _write_brokers(page, cluster.brokers, impact)
-    _write_groups(page, impact)
-    write_exposure(page, impact)
-    _write_violations(page, impact)
-    _write_partial_logs(page, impact)
-    _write_strays(page, impact)
+    write_brokers(page, cluster, disks=impact.disks, lines_below=HINT_LINES)
+    sections = {
+        "disks and time": lambda: _write_brokers(page, cluster.brokers, impact),
+        "groups": lambda: _write_groups(page, impact),
+        "exposure": lambda: write_exposure(page, impact),
+        "isolation": lambda: _write_violations(page, impact),
+        "partial local logs": lambda: _write_partial_logs(page, impact),
+        "strays": lambda: _write_strays(page, impact),
+    }
+    write_sections(page, sections, {})
 
 
 def _named(brokers: Sequence[int]) -> str:

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from ... import FactorFit, IntervalLoad, PodDisk, PodLoad, PodReadiness, Preflight, Scenario, TopicExposure
 from ..layout.byte_counts import size_cell, size_heading
-from ..layout.grid import Column, counted, write_table
+from ..layout.grid import Column, write_table
 from ..layout.listing import numbers, without_repeats, write_listing
 from ..layout.page import Page, Span, Tone, printable
+from ..layout.sections import write_sections
 from ..layout.summary import write_title
-from .sections.findings import verdict_line, write_problems
+from .sections.findings import write_problems
+from .sections.overview import write_overview
 from .sections.shares import each, extent, name_cell, percent_cell, share_columns
 from .sections.what_if import write_what_if
 
@@ -20,15 +22,38 @@ OUTCOMES = {"confined": Tone.GOOD, "spills": Tone.WARNING, "fails": Tone.BAD}
 
 def write_preflight(page: Page, report: Preflight) -> None:
     """Write the report; empty parts are left out."""
-    page.lines([(verdict_line(report),)])
-    write_problems(page, report, report.not_checked)
+    write_overview(page, report.overview, report.counts)
+    write_problems(page, report, report.overview.not_checked)
     ruled = {pod.pod for pod in report.pods if pod.has_rule}
+    tables: dict[str, Callable[[], object]] = {
+        "pods": lambda: _write_pods(page, report),
+        "replication factors": lambda: _write_factors(page, report, ruled),
+        "new topics": lambda: _write_scenarios(page, report),
+        "exposure": lambda: _write_exposure(page, report),
+        "load": lambda: _write_load(page, report, ruled),
+        "data": lambda: _write_disks(page, report),
+        "what if": lambda: write_what_if(page, report.what_if),
+        "even load": lambda: _write_even(page, report),
+    }
+    # The overview has the main figure of each of the others.
+    first = ("what if", "pods", "replication factors") if page.is_brief else ()
+    sections = {name: tables.pop(name) for name in first}
+    write_sections(page, sections, tables)
+
+
+def _write_pods(page: Page, report: Preflight) -> None:
     if report.pods:
         write_title(page, "pods")
         write_table(page, _pods(report.pods))
+
+
+def _write_factors(page: Page, report: Preflight, ruled: set[str | None]) -> None:
     if report.replication_factors:
         write_title(page, "replication factors")
         write_table(page, _factors(page, report.replication_factors, ruled))
+
+
+def _write_scenarios(page: Page, report: Preflight) -> None:
     if report.scenarios:
         write_title(page, "new topics", "while a pod's brokers are unavailable")
         write_listing(
@@ -39,19 +64,24 @@ def write_preflight(page: Page, report: Preflight) -> None:
             sentence=lambda row: Span(printable(row.message)),
             about="meaning",
         )
+
+
+def _write_exposure(page: Page, report: Preflight) -> None:
     if any(row.intended or row.isolated.part or row.exempt for row in report.exposure):
         write_title(page, "exposure", "partitions that the rules would isolate")
         write_listing(page, report.exposure, _exposure, noun="topic")
+
+
+def _write_load(page: Page, report: Preflight, ruled: set[str | None]) -> None:
     if any(row.replicas for row in report.load):
         write_title(page, "load from these topics", "once they follow the rules" if ruled else "")
         write_table(page, _load(report.load, ruled))
+
+
+def _write_disks(page: Page, report: Preflight) -> None:
     if report.disks:
         write_title(page, "data", "once all topics follow the rules")
         write_table(page, _disks(page, report.disks))
-    if report.what_if:
-        write_what_if(page, report.what_if)
-    if report.even:
-        _write_even(page, report)
 
 
 def _pods(rows: Sequence[PodReadiness]) -> list[Column]:
@@ -140,12 +170,6 @@ def _write_even(page: Page, report: Preflight) -> None:
         return
     write_title(page, "even load", "replicas per broker for other intervals")
     write_table(page, _intervals(page, even.intervals, even.best_interval))
-    best = [
-        *([f"interval {even.best_interval}"] if even.best_interval is not None else []),
-        *([counted("broker", even.best_pod_size) + " in the pod"] if even.best_pod_size is not None else []),
-    ]
-    if best:
-        page.paragraph("  most even: " + ", or ".join(best), Tone.QUIET)
 
 
 def _intervals(page: Page, rows: Sequence[IntervalLoad], best: int | None) -> list[Column]:

@@ -1,36 +1,43 @@
-"""The report of `podstripe rollout`: who must wait, then the steps."""
+"""The report of `podstripe rollout`: the overview, who must wait, and the steps."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from ... import Rollout, RolloutStep, WaitingBroker
-from ..layout.grid import Column, counted
+from ..layout.grid import Column
 from ..layout.listing import ids, numbers, write_listing
 from ..layout.page import BLANK, Page, Span, Tone, printable
+from ..layout.sections import write_sections
 from ..layout.summary import write_title
-from .sections.findings import write_findings, write_not_checked
+from .sections.findings import write_problems
+from .sections.overview import write_overview
 from .sections.shares import count_cell, name_cell, share_columns
 
 
 def write_rollout(page: Page, order: Rollout) -> None:
-    """Write all of it."""
-    brokers = sum(len(step.brokers) for step in order.steps)
-    page.paragraph(f"{counted('broker', brokers)} in {counted('step', len(order.steps))}", Tone.TITLE)
-    if order.down:
-        page.paragraph(f"skipped because already fenced: {ids(order.down)}", Tone.QUIET)
-    write_not_checked(page, order.not_checked)
-    if order.findings:
-        page.lines([BLANK])
-        write_findings(page, order)
+    """Writes the report."""
+    write_overview(page, order.overview, order.counts)
+    write_problems(page, order, order.overview.not_checked)
     if any(row.code == "RESTART_NEEDS_DOWNTIME" for row in order.findings) and order.waiting:
         page.paragraph("pass --allow-downtime to schedule restarts that can never be safe", Tone.QUIET)
-    if blocked := [row.broker for row in order.waiting if not row.count]:
+    if order.down and not page.is_brief:
+        page.lines([BLANK])
+        page.paragraph(f"skipped because already fenced: {ids(order.down)}", Tone.QUIET)
+    sections = {
+        "brokers that must wait": lambda: _write_waiting(page, order),
+        "steps": lambda: write_restart_steps(page, order.steps),
+    }
+    write_sections(page, sections, {})
+
+
+def _write_waiting(page: Page, order: Rollout) -> None:
+    # On a brief page, the overview names them, and a finding has the reason.
+    if not page.is_brief and (blocked := [row.broker for row in order.waiting if not row.count]):
         write_title(page, "must wait for the quorum or the canary pod", ids(blocked))
     if waiting := [row for row in order.waiting if row.count]:
         write_title(page, "must wait", "restarting any of these brokers takes partitions below min ISR")
         write_listing(page, waiting, lambda rows: _waiting(page, rows), noun="broker")
-    write_restart_steps(page, order.steps)
 
 
 def write_restart_steps(page: Page, steps: Sequence[RolloutStep]) -> None:

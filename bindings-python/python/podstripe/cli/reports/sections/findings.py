@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Protocol
 
 from ...._answer import unbuilt
-from ...layout.grid import Column, counted
+from ...layout.grid import Column
 from ...layout.listing import write_listing
 from ...layout.page import BLANK, Page, Span, Tone, printable
 from .causes import TONES, advice_text, write_causes
@@ -26,18 +26,6 @@ class Judged(Protocol):
     def counts(self) -> Mapping[str, int]: ...
     @property
     def findings(self) -> Sequence[Finding]: ...
-
-
-def verdict_line(judged: Judged) -> Span:
-    """The verdict, and the number of findings of each severity."""
-    said = ", ".join(
-        f"{count} info" if severity == "info" else counted(severity, count)
-        for severity, count in judged.counts.items()
-        if count
-    )
-    tone = next((TONES[name] for name in TONES if judged.counts.get(name)), Tone.GOOD)
-    tone = Tone.GOOD if judged.verdict == "fine" else tone
-    return Span(f"{judged.verdict}: {said}" if said else judged.verdict, tone)
 
 
 def write_problems(page: Page, judged: Judged, not_checked: Sequence[NotChecked]) -> None:

@@ -13,6 +13,8 @@ from .shares import count_cell, each, share_columns
 
 def write_what_if(page: Page, rows: Sequence[WhatIf]) -> None:
     """A row for each interval, a column for each size of the pod."""
+    if not rows:
+        return
     sizes = list(dict.fromkeys(row.pod_size for row in rows))
     cells = {(row.interval, row.pod_size): _each(page, row) for row in rows}
     lines = {row.interval: row for row in rows}
