@@ -8,9 +8,11 @@
 //!
 //! A struct becomes the dataclass of its name, of the package; a map a dict, a list a tuple, a unit variant its name,
 //! a `Decimal` an int, the number of a percentage a float. A field that core left out takes the dataclass's default.
+//! Advice is respelled only in the objects, so JSON and the rows that go back to the core keep the core's words.
 
 use podstripe::{
     Error,
+    api::Reader,
     value::{Budget, Value},
 };
 use pyo3::{
@@ -26,6 +28,7 @@ use crate::{
     errors::guarded,
     names::snake_case,
     replay::Replay,
+    spelling::reader,
     tape::{Tape, Token},
 };
 
@@ -55,7 +58,7 @@ impl Recorded {
     }
 
     pub(crate) fn object<'py>(self: &Arc<Self>, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        Builder::new(py, self, 0).value(false)
+        Builder::new(py, self, 0).value(Form::Plain)
     }
 
     fn layout(&self, py: Python<'_>, shape: usize) -> PyResult<&Layout> {
@@ -124,11 +127,21 @@ impl Rows {
     }
 }
 
+/// How the value of a field is converted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    Plain,
+    /// A list stays [`Rows`].
+    Lazy,
+    /// A text is spelled for its reader.
+    Prose,
+}
+
 /// How a shape becomes an object.
 struct Layout {
     class: Py<PyAny>,
-    /// For each field of the shape, which argument of the class it is, and whether it stays [`Rows`].
-    places: Vec<(usize, bool)>,
+    /// For each field of the shape, which argument of the class it is, and how it is converted.
+    places: Vec<(usize, Form)>,
     /// The arguments, as far as they have defaults. `None` for one that the shape has.
     arguments: Vec<Option<Py<PyAny>>>,
     /// The argument names, for a dict or a class with keyword-only fields.
@@ -138,11 +151,12 @@ struct Layout {
 impl Layout {
     fn new(py: Python<'_>, name: &str, fields: &[&'static str]) -> PyResult<Self> {
         let class = py.import("podstripe")?.getattr(name)?;
+        let form_of = |field: &str| if Reader::is_prose(name, field) { Form::Prose } else { Form::Plain };
         let Some(own) = class.getattr_opt("__dataclass_fields__")? else {
             let keys = fields.iter().map(|field| PyString::intern(py, field).unbind()).collect();
             return Ok(Self {
                 class: class.unbind(),
-                places: Vec::new(),
+                places: fields.iter().map(|field| form_of(field)).enumerate().collect(),
                 arguments: Vec::new(),
                 keys: Some(keys),
             });
@@ -163,7 +177,8 @@ impl Layout {
             let at = names.iter().position(|own| own.trim_end_matches('_') == snake);
             let at = at.ok_or_else(|| PyTypeError::new_err(format!("{name} has no field {snake}")))?;
             arguments[at] = None;
-            places.push((at, rows.as_ref().is_some_and(|rows| rows.contains(&names[at]).unwrap_or(false))));
+            let is_lazy = rows.as_ref().is_some_and(|rows| rows.contains(&names[at]).unwrap_or(false));
+            places.push((at, if is_lazy { Form::Lazy } else { form_of(field) }));
         }
         let told = |at: usize| places.iter().any(|(place, _)| *place == at);
         if let Some(at) = (0..names.len()).find(|at| arguments[*at].is_none() && !told(*at)) {
@@ -210,8 +225,8 @@ impl<'py, 't> Builder<'py, 't> {
         Self { py, recorded, at, stack: Vec::new(), yielder: Yielder::default() }
     }
 
-    /// The next value. With `lazy`, a list stays [`Rows`].
-    fn value(&mut self, lazy: bool) -> PyResult<Bound<'py, PyAny>> {
+    /// The next value.
+    fn value(&mut self, form: Form) -> PyResult<Bound<'py, PyAny>> {
         let py = self.py;
         self.yielder.take(py)?;
         Ok(match self.recorded.tape.read(&mut self.at) {
@@ -220,8 +235,9 @@ impl<'py, 't> Builder<'py, 't> {
             Token::Int(number) => number.into_pyobject(py)?.into_any(),
             Token::Wide(number) => number.into_pyobject(py)?.into_any(),
             Token::Float(number) => number.into_pyobject(py)?.into_any(),
+            Token::Text(text) if form == Form::Prose => PyString::new(py, &reader().spell(text)).into_any(),
             Token::Text(text) => PyString::new(py, text).into_any(),
-            Token::List { end } if lazy && end > self.at => self.rows(end)?.into_any(),
+            Token::List { end } if form == Form::Lazy && end > self.at => self.rows(end)?.into_any(),
             Token::List { end } => self.items(end)?.into_any(),
             Token::Map { end } => self.dict(end)?.into_any(),
             Token::Record { shape } => self.record(self.recorded.layout(py, shape)?)?,
@@ -239,7 +255,7 @@ impl<'py, 't> Builder<'py, 't> {
     fn items(&mut self, end: usize) -> PyResult<Bound<'py, PyTuple>> {
         let base = self.stack.len();
         while self.at < end {
-            let item = self.value(false)?;
+            let item = self.value(Form::Plain)?;
             self.stack.push(item);
         }
         PyTuple::new(self.py, self.stack.drain(base..))
@@ -248,8 +264,10 @@ impl<'py, 't> Builder<'py, 't> {
     fn dict(&mut self, end: usize) -> PyResult<Bound<'py, PyDict>> {
         let dict = PyDict::new(self.py);
         while self.at < end {
-            let key = self.value(false)?;
-            dict.set_item(key, self.value(false)?)?;
+            let key = self.value(Form::Plain)?;
+            // An error in a result is a map that starts with its code.
+            let is_message = key.eq("message")? && dict.contains("code")?;
+            dict.set_item(key, self.value(if is_message { Form::Prose } else { Form::Plain })?)?;
         }
         Ok(dict)
     }
@@ -258,8 +276,10 @@ impl<'py, 't> Builder<'py, 't> {
         let class = layout.class.bind(self.py);
         if let Some(keys) = &layout.keys {
             let fields = PyDict::new(self.py);
-            for key in keys {
-                fields.set_item(key, self.value(false)?)?;
+            for (key, (_, form)) in keys.iter().zip(&layout.places) {
+                // Such a class does not wait for its rows.
+                let form = if *form == Form::Lazy { Form::Plain } else { *form };
+                fields.set_item(key, self.value(form)?)?;
             }
             return class.call((), Some(&fields));
         }
@@ -272,8 +292,8 @@ impl<'py, 't> Builder<'py, 't> {
                     .into_bound(self.py),
             );
         }
-        for (place, lazy) in &layout.places {
-            let value = self.value(*lazy)?;
+        for (place, form) in &layout.places {
+            let value = self.value(*form)?;
             self.stack[base + place] = value;
         }
         class.call1(PyTuple::new(self.py, self.stack.drain(base..))?)

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from advice_words import in_python
 from calls import by_name, parts
 
 import podstripe
@@ -55,7 +56,7 @@ def test_the_table(row: dict[str, Any]) -> None:
     stated = json.loads(error.to_json())
     assert [stated.get(name) for name in FACTS] == [row.get(name) for name in FACTS]
     assert (error.code, error.value) == (row["code"], row.get("value"))
-    assert joined(str(error)) == joined(row["message"]) and joined(error.field) == joined(row.get("field"))
+    assert joined(str(error)) == joined(in_python(row["message"])) and joined(error.field) == joined(row.get("field"))
 
 
 FACTS = ("code", "field", "value", "message")

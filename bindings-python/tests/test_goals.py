@@ -145,7 +145,7 @@ def test_a_demotion_and_the_return_to_service_include_internal_topics():
 
 def test_audit_names_a_demoted_broker_that_still_leads():
     (finding,) = load(stock(), demoted=[1]).audit().findings
-    assert finding.severity == "info" and "9 partitions; run balance-leaders --broker-list 1" in finding.message
+    assert finding.severity == "info" and "9 partitions; run balance_leaders with broker_ids 1" in finding.message
 
 
 def test_a_limited_drain_is_remembered_and_is_no_fault():
@@ -180,7 +180,7 @@ def test_apply_ends_by_saying_what_is_left_to_do(version, can_cordon):
     planned = cluster.drain([1])
     done = json.dumps(unmarked(cluster.after(planned)))
     findings = {it.code: it.message for it in apply_step(done, 0, plan=planned, first=True).findings}
-    assert "publish --retiring 1, or set retiring = [1]" in findings["GOAL_NOT_RECORDED"]
+    assert "publish with retiring 1, or set retiring = [1]" in findings["GOAL_NOT_RECORDED"]
     assert ("cordoned.log.dirs=*" in findings.get("BROKER_NOT_CORDONED", "")) == can_cordon
     assert "GOAL_NOT_RECORDED" not in codes(apply_step(done, 0, plan=planned, first=True, retiring=[1]))
 

@@ -18,6 +18,7 @@ from types import FrameType
 from typing import Any, Literal, get_args, get_origin, get_type_hints
 
 import pytest
+from advice_words import in_python
 
 import podstripe
 from podstripe import Broker, Finding, PlanPartition, Topic, _native
@@ -81,6 +82,8 @@ def assert_says(value: Any, stated: Any) -> None:
         assert str(value) == stated, "64 bits, which JSON carries as text"
     elif isinstance(value, float):
         assert value == stated, "JSON writes a whole percentage without a fraction"
+    elif isinstance(stated, str):
+        assert value == in_python(stated) and type(value) is str
     else:
         assert value == stated and type(value) is type(stated)
 

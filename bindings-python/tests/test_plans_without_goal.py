@@ -71,7 +71,7 @@ def test_a_plan_that_empties_a_broker_says_that_it_stays_in_service(options):
     for result in (step, cluster.validate(plan)):
         [finding] = said(result, "GOAL_NOT_RECORDED")
         assert (finding.severity, finding.brokers) == ("info", (3,))
-        assert "podstripe publish --retiring 3," in finding.message
+        assert "podstripe.kafka.publish with retiring 3," in finding.message
 
 
 def test_nothing_is_said_of_a_broker_that_keeps_topics_is_retiring_or_is_being_isolated():

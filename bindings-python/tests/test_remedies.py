@@ -168,7 +168,7 @@ def test_a_misspelt_config_gets_the_nearest_name(name):
 
 
 def test_leftover_throttles_name_the_command_that_removes_them():
-    for entries, way_out in (("0:1", "podstripe apply --clear-throttles"), ("*", "with kafka-configs")):
+    for entries, way_out in (("0:1", "apply(..., clear_throttles=True)"), ("*", "with kafka-configs")):
         cluster = with_configs(cluster_of(RACKS, stock(RACKS, [3])), {"leader.replication.throttled.replicas": entries})
         assert cause(cluster.audit(), "THROTTLE_LEFT_BEHIND").message.endswith(way_out)
 

@@ -1,6 +1,13 @@
-//! Names of fields in sentences: `replicationFactor`, and `replication_factor` where the caller's language spells it so.
+//! Names in sentences, spelled for their reader: `bytesOnly` in JSON, `bytes_only` in Python, `--bytes-only` in a shell.
+//!
+//! An error marks the names of fields in a [`Sentence`]. The messages of results are plain strings, which are copied and
+//! joined, so they cannot carry marks. They use the phrases of [`PHRASES`] instead, which a [`Reader`] replaces.
 
-use alloc::string::{String, ToString as _};
+use alloc::{
+    borrow::Cow,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 use core::fmt;
 
 /// Stands before a name while a sentence is put together. Unicode assigns it to nothing, so no text should have it.
@@ -53,6 +60,131 @@ impl Sentence {
 impl fmt::Display for Sentence {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.marked)
+    }
+}
+
+/// The phrases that name an option or a call: as the core writes them, for Python, and for the command.
+///
+/// Each has several words, so that no topic name can match it. A phrase whose job JavaScript has no function for names
+/// the command in full. `tests/it/spelling.rs` fails for a message that needs a row, and for a row that is unused.
+const PHRASES: &[[&str; 3]] = &[
+    ["set partial to plan", "set partial=True to plan", "pass --partial to plan"],
+    ["Set bytesOnly to plan", "Set bytes_only=True to plan", "Pass --bytes-only to plan"],
+    [
+        "place it with allowProtectedGrowth",
+        "place it with allow_protected_growth=True",
+        "place it with --allow-protected-growth",
+    ],
+    [
+        "is complete, set containsAllReplicas",
+        "is complete, set contains_all_replicas=True",
+        "is complete, pass --all-topics",
+    ],
+    [
+        "set exempt.internal if clients",
+        "set exempt=Exemptions(internal=True) if clients",
+        "pass --exempt-internal-topics if clients",
+    ],
+    ["add it to the option retiring and", "pass it as retiring=[...] and", "pass it with --retiring and"],
+    [
+        "(voters: [1, 2, 3], or [] if",
+        "(voters=[1, 2, 3], or voters=[] if",
+        "(--voters 1,2,3, or --voters none if",
+    ],
+    ["or set rackAware to false, and", "or set rack_aware=False, and", "or pass --disable-rack-aware, and"],
+    [
+        "Set rackAware to false to make",
+        "Set rack_aware=False to make",
+        "Add --disable-rack-aware in command line to make",
+    ],
+    [
+        "choose one with replicationFactor",
+        "choose one with replication_factor",
+        "choose one with --replication-factor",
+    ],
+    [
+        "accept the loss with acceptChanges",
+        "accept the loss with accept_changes",
+        "accept the loss with --accept-change",
+    ],
+    [
+        "leave the file out or move it",
+        "ignore the file (ignore= of topics_in) or move it",
+        "ignore the file (--ignore-file) or move it",
+    ],
+    [
+        "and pass its output as the topics",
+        "and pass its output as the topics",
+        "and pipe that to --topics-file -",
+    ],
+    ["run balanceLeaders first", "run balance_leaders first", "run balance-leaders first"],
+    [
+        "run balanceLeaders with brokerIds",
+        "run balance_leaders with broker_ids",
+        "run balance-leaders --broker-list",
+    ],
+    ["balanceLeaders cannot help", "balance_leaders cannot help", "balance-leaders cannot help"],
+    [
+        "changeReplicationFactor cannot help",
+        "change_replication_factor cannot help",
+        "change-replication-factor cannot help",
+    ],
+    [
+        "move replicas to them with fill",
+        "move replicas to them with fill",
+        "move replicas to them with podstripe fill",
+    ],
+    [
+        "podstripe apply --clear-throttles",
+        "podstripe.kafka.apply(..., clear_throttles=True)",
+        "podstripe apply --clear-throttles",
+    ],
+    ["podstripe apply --cancel", "podstripe.kafka.apply(..., cancel=True)", "podstripe apply --cancel"],
+    ["podstripe publish --retiring", "podstripe.kafka.publish with retiring", "podstripe publish --retiring"],
+    ["podstripe publish --demoted", "podstripe.kafka.publish with demoted", "podstripe publish --demoted"],
+];
+
+/// Someone who writes options and calls differently from JSON, JavaScript and the messages of the core.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Reader {
+    /// The author of a Python program.
+    Python,
+    /// A user of the command.
+    Command,
+}
+
+impl Reader {
+    /// Whether a field of this name holds sentences of the core. Any other may hold the user's own text.
+    #[must_use]
+    pub fn is_prose(owner: &str, field: &str) -> bool {
+        matches!(
+            (owner, field),
+            (_, "message" | "advice" | "needs") | ("Overview" | "OverviewLine", "text" | "headline")
+        )
+    }
+
+    /// Returns a message with its advice in this reader's spelling. Quoted text is the user's, and is kept.
+    #[must_use]
+    pub fn spell(self, message: &str) -> Cow<'_, str> {
+        let mut text = Cow::Borrowed(message);
+        for [written, python, command] in PHRASES {
+            if !text.contains(written) {
+                continue;
+            }
+            let own = if self == Self::Python { python } else { command };
+            let mut pieces: Vec<String> = text.split('"').map(String::from).collect();
+            for unquoted in pieces.iter_mut().step_by(2) {
+                *unquoted = unquoted.replace(written, own);
+            }
+            text = Cow::Owned(pieces.join("\""));
+        }
+        text
+    }
+
+    /// Returns the phrases that [`spell`](Self::spell) replaces.
+    pub fn phrases() -> impl Iterator<Item = &'static str> {
+        PHRASES.iter().map(|[written, ..]| *written)
     }
 }
 

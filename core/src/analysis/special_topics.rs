@@ -103,7 +103,7 @@ pub(crate) fn protected_topic(
     let mut severity = Severity::Warning;
     if grows && !allows_growth {
         severity = Severity::Error;
-        message.push_str(". To accept it, place it with allowProtectedGrowth (--allow-protected-growth)");
+        message.push_str(". To accept it, place it with allowProtectedGrowth");
     }
     Some(Finding::new(FindingCode::ProtectedTopic, severity, message).with_topic(topic))
 }

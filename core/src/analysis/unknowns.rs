@@ -64,7 +64,7 @@ pub(crate) fn isr<'a>(
 /// Warns that the controller quorum is unknown.
 pub(crate) fn quorum(consequence: &str) -> Finding {
     let message = format!(
-        "the controller quorum is unknown, so {consequence}; give its voters (--voters 1,2,3, or --voters none if no \
+        "the controller quorum is unknown, so {consequence}; give its voters (voters: [1, 2, 3], or [] if no \
          broker is a controller) or the output of kafka-metadata-quorum describe, or take a new snapshot with Describe \
          permission"
     );

@@ -145,3 +145,6 @@ pub use reply::{Receive, Reply};
 pub use request::broker_set::Failing;
 pub use request::inputs::StateOrPlan;
 pub use strays::{FindStraysRequest, find_strays};
+
+#[doc(hidden)]
+pub use crate::spelling::Reader;

@@ -59,7 +59,7 @@ pub(super) fn filled_unnamed(
     let pod = if *input.goal == Goal::Isolate { canary_brokers(judge, None) } else { Vec::new() };
     let ids: Vec<BrokerId> = planned.newly_used().filter(|id| !pod.contains(id)).collect();
     let message = format!(
-        "replicas go to empty {}; if you have drained a broker to remove it, mark it as retiring (--retiring) and \
+        "replicas go to empty {}; if you have drained a broker to remove it, add it to the option retiring and \
          plan again",
         named(&ids)
     );

@@ -241,7 +241,7 @@ fn shorter_plan(rebalanced: &Rebalanced) -> Option<Finding> {
     } else {
         format!(
             "{short} of the {all} moves even out the bytes; the others only even out topics and replica counts. Set \
-             bytesOnly (--bytes-only) to plan only those {short}"
+             bytesOnly to plan only those {short}"
         )
     };
     (all > 0 && 2 * short <= all).then(|| Finding::new(FindingCode::ShorterPlan, Severity::Info, message))

@@ -36,6 +36,7 @@ mod production;
 mod properties;
 mod reassign;
 mod rollout;
+mod spelling;
 mod spread;
 mod strays;
 mod support;

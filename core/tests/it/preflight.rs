@@ -241,10 +241,10 @@ fn internal_topics_are_drawn_in_up_to_fifty() {
         [
             "__consumer_offsets: the rule would isolate 5 of 50 partitions (10%), \
              and with them 5 group coordinators, one \
-             in 10; set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod",
+             in 10; set exempt.internal if clients must not depend on the pod",
             "__transaction_state: the rule would isolate 5 of 50 partitions (10%), \
              and with them 5 transaction \
-             coordinators, one in 10; set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod",
+             coordinators, one in 10; set exempt.internal if clients must not depend on the pod",
         ]
     );
     assert_eq!(messages(50, json!({})).len(), 2);
@@ -258,7 +258,7 @@ fn internal_topics_are_drawn_in_up_to_fifty() {
         found,
         ["__consumer_offsets: the rule would isolate 1 of 12 partitions (8.3%), \
              and with them 1 group coordinators, one \
-             in 10; set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod"]
+             in 10; set exempt.internal if clients must not depend on the pod"]
     );
 }
 

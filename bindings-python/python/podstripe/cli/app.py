@@ -12,7 +12,7 @@ from typing import Annotated
 
 import typer
 
-from .. import InternalError, PlacementError
+from .. import InternalError, PlacementError, _native
 from .errors import BAD_INPUT, BUG, CANNOT_WRITE, INTERRUPTED, PIPE_GONE, CommandError
 from .framework.help import GroupedCommands, GroupedOptions
 from .io.settings import load_settings
@@ -105,6 +105,7 @@ def run(app: typer.Typer) -> int:
         return CANNOT_WRITE
     try:
         warnings.showwarning = lambda message, *_, **__: say(f"warning: {message}")
+        _native.spell_for_command()
         load_settings()
         code = app(prog_name="podstripe", standalone_mode=False)
         sys.stdout.flush()

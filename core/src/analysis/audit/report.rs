@@ -379,7 +379,7 @@ impl<'a> Walk<'a> {
             if let Some(busiest) = self.leadership.overloaded_by_election() {
                 self.aims.is_election_harmful = true;
                 message = format!(
-                    "{message}; an election would give broker {} {} times {}, so run balance-leaders first",
+                    "{message}; an election would give broker {} {} times {}, so run balanceLeaders first",
                     busiest.broker,
                     busiest.times_mean(),
                     busiest.average()

@@ -85,11 +85,7 @@ pub struct Cause {
 impl Cause {
     /// Removes the remedy and the advice that describes it, and appends its obstacle to the message.
     pub(crate) fn withdraw_remedy(&mut self, obstacle: &str) {
-        let call = match self.code.remedy_call().unwrap_or("a plan") {
-            "balanceLeaders" => "balance-leaders",
-            "changeReplicationFactor" => "change-replication-factor",
-            call => call,
-        };
+        let call = self.code.remedy_call().unwrap_or("a plan");
         self.message = format!("{}; {call} cannot help now: {obstacle}", self.message);
         self.remedy = None;
         self.advice = match self.code {

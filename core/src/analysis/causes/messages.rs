@@ -133,7 +133,7 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
         FindingCode::LeaderSkew | FindingCode::HotLeader => "reorder replicas to balance preferred leaders",
         FindingCode::RackDependency => {
-            "add brokers in another rack, and then move replicas to them with podstripe fill"
+            "add brokers in another rack, and then move replicas to them with fill"
         }
         FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
         FindingCode::LeadersNotPreferred => "elect the preferred leaders",

@@ -230,7 +230,7 @@ pub(crate) fn incomplete_demotion(marks: &Marks, current: &ClusterState) -> Opti
     }
     let ids = Vec::from_iter(ids);
     let message = format!(
-        "demoted {} {} still the preferred leader of {}; run balance-leaders --broker-list {}",
+        "demoted {} {} still the preferred leader of {}; run balanceLeaders with brokerIds {}",
         named(&ids),
         are(ids.len()),
         count_of("partition", count),

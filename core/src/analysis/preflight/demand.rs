@@ -170,7 +170,7 @@ impl<'t> Demand<'t> {
             let one_in = intended.map(|share| format!(", one in {}", share.whole)).unwrap_or_default();
             let message = format!(
                 "{topic}: the rule would isolate {part} of {} partitions ({}%), and with them {part} {what}{one_in}; \
-                 set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod",
+                 set exempt.internal if clients must not depend on the pod",
                 isolated.whole,
                 isolated.percent()
             );
