@@ -19,7 +19,7 @@ LISTS = ("strays", "already_moved", "unknown", "unscanned", "missing")
 def written(found: Strays) -> dict[str, Any]:
     """An answer in the form of the examples, where a log has `reason` or `state` only if there is one."""
     answer: dict[str, Any] = json.loads(json.dumps(dataclasses.asdict(found)))
-    answer.pop("notes")
+    del answer["notes"], answer["overview"]
     for name in LISTS:
         answer[name] = [{key: value for key, value in row.items() if value is not None} for row in answer[name]]
     return answer

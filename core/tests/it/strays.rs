@@ -65,7 +65,9 @@ fn every_example_is_answered() {
         let Some(held) = example["error"].as_object() else {
             let mut answer = found(&request);
             assert_eq!(answer["notes"], json!([]), "{id}");
-            answer.as_object_mut().expect("an object").remove("notes");
+            let headline = answer["overview"]["headline"].as_str().expect("a text");
+            assert_eq!(headline.starts_with("no stray"), answer["strays"] == json!([]), "{id}");
+            answer.as_object_mut().expect("an object").retain(|key, _| key != "notes" && key != "overview");
             assert_eq!(answer, answered(&example["output"]), "{id}");
             continue;
         };

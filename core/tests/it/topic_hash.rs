@@ -118,6 +118,9 @@ fn topics_and_groups_of_a_state() {
             ],
             "notes": [{"code": "TOPIC_ID_UNKNOWN",
                        "message": "topics without a 22-character id have no hash: 1, first bar"}],
+            "overview": {"headline": "hashes of 1 of 2 topics and 2 of 3 groups", "lines": [], "notChecked": [],
+                         "text": "hashes of 1 of 2 topics and 2 of 3 groups\n\
+                                  note: topics without a 22-character id have no hash: 1, first bar"},
         })
     );
 }

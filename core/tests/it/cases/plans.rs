@@ -1,6 +1,6 @@
 //! Plans made, compared and checked, by way of `generate`, `diff` and `validate`.
 
-use podstripe::ErrorCode;
+use podstripe::{ErrorCode, api::Reader};
 use serde_json::{Value, json};
 
 use super::case::{answered, denied, integer, list, read, text};
@@ -129,9 +129,10 @@ fn p05_only_the_listed_brokers_must_agree_about_racks() {
     let case = read("P05-mixed-rack-info-generate-fails");
     let error = denied("P05 variants[0]");
     assert_eq!(error.code(), ErrorCode::RacksIncomplete);
-    for words in ["1, 2", "--disable-rack-aware", "rackAware"] {
+    for words in ["1, 2", "rackAware"] {
         assert!(error.message().contains(words), "{error} lacks {words}");
     }
+    assert!(Reader::Command.spell(error.message()).contains("--disable-rack-aware"), "{error}");
     for (at, variant) in list(&case["input"]["variants"]).iter().enumerate().skip(1) {
         let given = &variant["broker_list"];
         let allowed = ids(if given.is_null() { &case["input"]["broker_list"] } else { given });
