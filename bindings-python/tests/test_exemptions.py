@@ -50,7 +50,7 @@ def test_reports(exempt: ps.Exemptions | None, canaries: int) -> None:
     assert sum(topic.pods.count("canary") for topic in radius.partitions) == canaries
     checked = ps.preflight(**given, what_if=what_if)
     assert checked.load[1].partitions == checked.what_if[0].isolated.part == radius.what_if[0].isolated.part == canaries
-    assert ("--exempt-internal-topics" in checked.to_json()) == (exempt is None)
+    assert ("set exempt.internal" in checked.to_json()) == (exempt is None)
     assert "NO_ISOLATED_PARTITION" not in checked.to_json()
     [row] = ps.compare(
         CURRENT, [{"interval": 10, "seed": 1}], brokers=BROKERS, pod="canary", internal_topics=True, exempt=exempt
