@@ -389,6 +389,8 @@ export interface Results {
     plan: Plan;
     /** Notes about the result. */
     notes: Note[];
+    /** The rollback in words. */
+    overview: Overview;
   };
   elect: {
     /** The partitions, by topic and partition. */
@@ -400,6 +402,8 @@ export interface Results {
     }[];
     /** Notes about the result. */
     notes: Note[];
+    /** The election in words. */
+    overview: Overview;
   };
   diff: Diff;
   validate: Validation;
@@ -1210,6 +1214,8 @@ export interface Generated {
   causes: Cause[];
   /** The checks that were skipped for lack of input. */
   notChecked: NotChecked[];
+  /** The plan in words. */
+  overview: Overview;
 }
 /** A common cause of findings. */
 export interface Cause {
@@ -1248,6 +1254,30 @@ export interface Remedy {
   internalTopics?: boolean;
   /** Whether `rebalance` stops once the bytes are even. `null` uses the call's default. */
   bytesOnly?: boolean;
+}
+/** A result in a few lines for people, as the command shows it. The wording may change in any release. */
+export interface Overview {
+  /** The answer in one line. */
+  headline: string;
+  /** The main figures. */
+  lines: OverviewLine[];
+  /** The skipped checks that no line mentions. */
+  notChecked: NotChecked[];
+  /** All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB. */
+  text: string;
+}
+/** One figure of an overview. */
+export interface OverviewLine {
+  /** What the line is about, such as `fullest disk`. */
+  label: string;
+  /** The figure, in words. */
+  text: string;
+  /** How much attention the figure needs, or `null` if it needs none. */
+  severity?: "info" | "warning" | "error";
+  /** The exact value of the rounded size that ends the text, or `null` if it ends otherwise. */
+  bytes?: string;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber?: SafeInteger;
 }
 /** A plan with the fewest moves. */
 export interface Reassigned {
@@ -1395,30 +1425,6 @@ export interface PlanGoal {
   /** Whether a limit has left part of the work for another plan. */
   partial?: boolean;
 }
-/** A result in a few lines for people, as the command shows it. The wording may change in any release. */
-export interface Overview {
-  /** The answer in one line. */
-  headline: string;
-  /** The main figures. */
-  lines: OverviewLine[];
-  /** The skipped checks that no line mentions. */
-  notChecked: NotChecked[];
-  /** All of the above as plain text, with one line for each cause of findings. */
-  text: string;
-}
-/** One figure of an overview. */
-export interface OverviewLine {
-  /** What the line is about, such as `fullest disk`. */
-  label: string;
-  /** The figure, in words. */
-  text: string;
-  /** How much attention the figure needs, or `null` if it needs none. */
-  severity?: "info" | "warning" | "error";
-  /** The exact value of the rounded size that ends the text, or `null` if it ends otherwise. */
-  bytes?: string;
-  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
-  bytesNumber?: SafeInteger;
-}
 /** A plan split into batches that run one after another. */
 export interface Batches {
   /** The verdict: `"fine"` if there are no errors or warnings. */
@@ -1452,6 +1458,8 @@ export interface Batches {
   notes: Note[];
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
+  /** The batches in words: their number, size and time. */
+  overview: Overview;
 }
 /** The differences between two assignments. */
 export interface Diff {
@@ -1465,6 +1473,8 @@ export interface Diff {
   findings: Finding[];
   /** Notes about the input. */
   notes: Note[];
+  /** The differences in words. */
+  overview: Overview;
 }
 /** A partition that differs. */
 export interface PartitionChange {
@@ -1759,6 +1769,8 @@ export interface Preflight {
   notes: Note[];
   /** The data that each pod holds under the rules. Empty without rules, current topics or replica sizes. */
   disks: PodDisk[];
+  /** The check in words: whether topics can be created, and their exposure and load under the rules. */
+  overview: Overview;
 }
 /** One choice of interval and pod size. */
 export interface WhatIf {
@@ -1816,6 +1828,8 @@ export interface Comparison {
   choices: ComparedChoice[];
   /** Notes about the input. */
   notes: Note[];
+  /** The first choices in words. */
+  overview: Overview;
 }
 /** A choice and its outcome. */
 export interface ComparedChoice {
@@ -2097,6 +2111,8 @@ export interface Rollout {
   counts: Counts;
   /** Why brokers must wait, and the risks that remain. */
   findings: Finding[];
+  /** The order in words: the pods, the first and the largest step, and the brokers that must wait. */
+  overview: Overview;
 }
 /** A partition. */
 export interface PartitionOf {
@@ -2156,6 +2172,8 @@ export interface BlastRadius {
   indirect: IndirectReach | null;
   /** The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write rates. */
   writes?: Share;
+  /** The blast radius in words. In the npm entry `podstripe/blast-radius`, it has only a short headline. */
+  overview: Overview;
 }
 /** The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise. */
 export interface Radius {
@@ -2324,6 +2342,8 @@ export interface Explanation {
   warnings: PlacementWarning[];
   /** Notes about the cluster. */
   notes?: Note[];
+  /** What was placed and what failed, in words. */
+  overview: Overview;
 }
 /** A topic and the reasons for its placement. */
 export interface ExplainedTopic {
@@ -2747,6 +2767,8 @@ export interface Strays {
   strayBytesByBrokerNumber: Record<string, SafeInteger>;
   /** Notes about the input. */
   notes: Note[];
+  /** The result in words. */
+  overview: Overview;
 }
 /** A log on a broker's disk. */
 export interface FoundLog {
@@ -2798,6 +2820,8 @@ export interface TopicHashes {
   }[];
   /** Notes about the input. */
   notes: Note[];
+  /** The number of known hashes, in words. */
+  overview: Overview;
 }
 /** The position from which a follower starts fetching. */
 export interface FetchStart {

@@ -4,7 +4,7 @@ use podstripe::{Error, ErrorCode};
 use pyo3::prelude::*;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::names::snake_case;
+use crate::{names::snake_case, spelling::reader};
 
 /// Precedes each field name in an exception's `_marked`, so that the command can replace it with a flag. It is a
 /// noncharacter in Unicode.
@@ -35,10 +35,11 @@ pub(crate) fn raised(py: Python<'_>, error: &Error) -> PyErr {
 pub(crate) fn exception<'py>(py: Python<'py>, error: &Error) -> PyResult<Bound<'py, PyAny>> {
     let own = error.clone().with_spelling(snake_case);
     let class = py.import("podstripe._errors")?.getattr(class_of(error.code()))?;
-    let exception = class.call1((error.to_json(), own.message(), own.field()))?;
-    exception.setattr("_without_field", own.message_without_field())?;
+    let reader = reader();
+    let exception = class.call1((error.to_json(), reader.spell(own.message()), own.field()))?;
+    exception.setattr("_without_field", own.message_without_field().as_deref().map(|it| reader.spell(it)))?;
     let marked = error.clone().with_spelling(|name| format!("{NAME_MARK}{}", snake_case(name)));
-    exception.setattr("_marked", marked.message())?;
+    exception.setattr("_marked", reader.spell(marked.message()))?;
     exception.setattr("_needs", own.needs())?;
     Ok(exception)
 }

@@ -15,6 +15,7 @@ mod placement;
 mod replay;
 mod replicas;
 mod settings;
+mod spelling;
 mod tape;
 mod texts;
 
@@ -38,6 +39,8 @@ mod _native {
     use crate::replicas::Replicas;
     #[pymodule_export]
     use crate::settings::parse_settings;
+    #[pymodule_export]
+    use crate::spelling::spell_for_command;
     #[pymodule_export]
     use crate::texts::{parse_size, yaml_as_json};
     /// The names of the settings in `podstripe.toml`.

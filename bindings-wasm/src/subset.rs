@@ -24,7 +24,7 @@ pub(crate) fn call(name: &str, arguments: &[Value]) -> Result<Reply, Error> {
         "toClientCall" => api::client_call(argument(0), argument(1), argument(2)),
         #[cfg(feature = "blast-radius")]
         "blastRadius" => api::BlastRadiusRequest::from_objects(argument(0))
-            .and_then(|it| api::blast_radius(&it))
+            .and_then(|it| it.run_with_headline())
             .map(|found| found.to_json()),
         _ => Err(Error::internal(format_args!("this module has no call {name}"))),
     }

@@ -9,5 +9,5 @@ export interface BlastRadiusObjects extends Omit<BlastRadiusRequest, "logDirs" |
   brokers?: PlaceRequest["brokers"] | null;
 }
 
-/** Finds the partitions exposed to a pod, rack or set of brokers. */
+/** Finds the partitions exposed to a pod, rack or set of brokers. The overview has only a short headline. */
 export function blastRadius(request: BlastRadiusObjects): BlastRadius;

@@ -13,6 +13,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     Plan,
 )
 from .enums import (
@@ -42,6 +43,8 @@ class Batches(Answer):
     """Notes about the inputs."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
+    overview: Overview = NOT_SET
+    """The batches in words: their number, size and time."""
 
 
 @with_added_fields

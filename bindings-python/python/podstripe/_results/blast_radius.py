@@ -8,6 +8,7 @@ from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
     Share,
     WhatIf,
 )
@@ -48,6 +49,8 @@ class BlastRadius(Answer):
     writes: Share | None = None
     """The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write
     rates."""
+    overview: Overview = NOT_SET
+    """The blast radius in words. In the npm entry `podstripe/blast-radius`, it has only a short headline."""
 
 
 @with_added_fields

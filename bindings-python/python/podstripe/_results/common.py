@@ -366,6 +366,22 @@ class NotChecked:
 
 
 @with_added_fields
+@with_rows
+@dataclass(frozen=True, slots=True)
+class Overview:
+    """A result in a few lines for people, as the command shows it. The wording may change in any release."""
+
+    headline: str
+    """The answer in one line."""
+    lines: Rows[OverviewLine]
+    """The main figures."""
+    not_checked: Rows[NotChecked]
+    """The skipped checks that no line mentions."""
+    text: str
+    """All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB."""
+
+
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Remedy(_SnakeCaseCall):
     """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
@@ -383,6 +399,21 @@ class Remedy(_SnakeCaseCall):
     """Whether to include internal topics. `None` uses the call's default."""
     bytes_only: bool | None = None
     """Whether `rebalance` stops once the bytes are even. `None` uses the call's default."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class OverviewLine:
+    """One figure of an overview."""
+
+    label: str
+    """What the line is about, such as `fullest disk`."""
+    text: str
+    """The figure, in words."""
+    severity: Severity | None = None
+    """How much attention the figure needs, or `None` if it needs none."""
+    bytes: int | None = None
+    """The exact value of the rounded size that ends the text, or `None` if it ends otherwise."""
 
 
 @with_added_fields
@@ -432,37 +463,6 @@ class BrokerChange:
     """Number of replicas before the change."""
     replicas_after: int
     """Number of replicas after the change."""
-
-
-@with_added_fields
-@with_rows
-@dataclass(frozen=True, slots=True)
-class Overview:
-    """A result in a few lines for people, as the command shows it. The wording may change in any release."""
-
-    headline: str
-    """The answer in one line."""
-    lines: Rows[OverviewLine]
-    """The main figures."""
-    not_checked: Rows[NotChecked]
-    """The skipped checks that no line mentions."""
-    text: str
-    """All of the above as plain text, with one line for each cause of findings."""
-
-
-@with_added_fields
-@dataclass(frozen=True, slots=True)
-class OverviewLine:
-    """One figure of an overview."""
-
-    label: str
-    """What the line is about, such as `fullest disk`."""
-    text: str
-    """The figure, in words."""
-    severity: Severity | None = None
-    """How much attention the figure needs, or `None` if it needs none."""
-    bytes: int | None = None
-    """The exact value of the rounded size that ends the text, or `None` if it ends otherwise."""
 
 
 @with_added_fields

@@ -8,6 +8,7 @@ from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
     PodDisk,
 )
 from .enums import (
@@ -38,6 +39,8 @@ class Comparison(Answer):
     """The choices, in the order given."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    overview: Overview = NOT_SET
+    """The first choices in words."""
 
 
 @with_added_fields

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -11,6 +11,7 @@ from .common import (
     DiffSummary,
     Finding,
     Note,
+    Overview,
 )
 from .enums import (
     ChangeKind,
@@ -33,6 +34,8 @@ class Diff(Answer):
     """Problems that prevent reaching the second assignment. Empty unless brokers are given."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    overview: Overview = NOT_SET
+    """The differences in words."""
 
 
 @with_added_fields

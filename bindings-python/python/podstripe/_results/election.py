@@ -3,11 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
 )
 
 
@@ -21,6 +22,8 @@ class Election(Answer):
     """The partitions, by topic and partition."""
     notes: Rows[Note] = ()
     """Notes about the result."""
+    overview: Overview = NOT_SET
+    """The election in words."""
 
 
 @with_added_fields

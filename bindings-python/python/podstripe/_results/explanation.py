@@ -4,11 +4,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
     PlacementWarning,
 )
 from .enums import (
@@ -37,6 +38,8 @@ class Explanation(Answer):
     """Warnings to review before using the placement."""
     notes: Rows[Note] = ()
     """Notes about the cluster."""
+    overview: Overview = NOT_SET
+    """What was placed and what failed, in words."""
 
 
 @with_added_fields

@@ -11,6 +11,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     PlacementWarning,
     Plan,
 )
@@ -46,3 +47,5 @@ class Generated(_WithProposed, Answer):
     """The root causes of the findings, most harmful first."""
     not_checked: Rows[NotChecked] = NOT_SET
     """The checks that were skipped for lack of input."""
+    overview: Overview = NOT_SET
+    """The plan in words."""

@@ -11,6 +11,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     PodDisk,
     Share,
     WhatIf,
@@ -55,6 +56,8 @@ class Preflight(Answer):
     """Notes about the input."""
     disks: Rows[PodDisk] = NOT_SET
     """The data that each pod holds under the rules. Empty without rules, current topics or replica sizes."""
+    overview: Overview = NOT_SET
+    """The check in words: whether topics can be created, and their exposure and load under the rules."""
 
 
 @with_added_fields

@@ -3,11 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
     Plan,
 )
 
@@ -22,3 +23,5 @@ class Rollback(WithPlan, Answer):
     """The plan that restores the current assignment, including log directories if known."""
     notes: Rows[Note] = ()
     """Notes about the result."""
+    overview: Overview = NOT_SET
+    """The rollback in words."""

@@ -11,6 +11,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    Overview,
     PartitionAt,
     RolloutStep,
 )
@@ -46,6 +47,8 @@ class Rollout(Answer):
     """The number of findings of each severity."""
     findings: Rows[Finding] = NOT_SET
     """Why brokers must wait, and the risks that remain."""
+    overview: Overview = NOT_SET
+    """The order in words: the pods, the first and the largest step, and the brokers that must wait."""
 
 
 @with_added_fields

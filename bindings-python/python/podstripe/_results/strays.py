@@ -3,11 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
 )
 from .enums import (
     MovedState,
@@ -38,6 +39,8 @@ class Strays(Answer):
     """Size of stray logs in bytes, for each broker that has any."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    overview: Overview = NOT_SET
+    """The result in words."""
 
 
 @with_added_fields

@@ -3,11 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
 )
 
 
@@ -23,6 +24,8 @@ class TopicHashes(Answer):
     """The groups, in the order given."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    overview: Overview = NOT_SET
+    """The number of known hashes, in words."""
 
 
 @with_added_fields

@@ -43,7 +43,9 @@ impl ClusterModel<'_> {
 fn explained(request: &ExplainRequest, fitted: Fitted) -> Result<Explanation, Error> {
     let mut explanation = explain(request)?;
     explanation.warnings.splice(..0, fitted.warnings);
-    Ok(Explanation { notes: fitted.notes, ..explanation })
+    explanation.notes = fitted.notes;
+    explanation.summarize();
+    Ok(explanation)
 }
 
 impl ExplainRequest {

@@ -176,7 +176,7 @@ fn compare_logs(
         }
         let problem = format!(
             "it lacks records that have not expired, so they would be lost; rebuild that replica, or accept the loss with \
-             --accept-change {RECORDS}:{}",
+             acceptChanges {RECORDS}:{}",
             topic.name
         );
         let is_accepted = accepts_loss_in(accepted, &topic.name);

@@ -167,7 +167,7 @@ impl Origin<'_> {
 pub(super) fn unclear(field: &Field<'_>) -> Error {
     let what = format_args!(
         "it is unclear whether this declares topics; if it does, give partitions or end the file's name with \"topics\", and \
-         otherwise ignore the file (--ignore-file) or move it out of the folder"
+         otherwise leave the file out or move it out of the folder"
     );
     field.error(ErrorCode::InvalidRequest, what).with_value(&"a name")
 }

@@ -47,7 +47,7 @@ pub(super) struct Kustomizations {
 
 fn unrendered(source: &str, what: impl Display) -> Error {
     let what = format_args!(
-        "this kustomization {what}; run kubectl kustomize on its folder, and pipe that to --topics-file -"
+        "this kustomization {what}; run kubectl kustomize on its folder, and pass its output as the topics"
     );
     refused(source, ErrorCode::InvalidRequest, what, &"kustomization")
 }

@@ -42,7 +42,7 @@ pub(super) struct Origin<'a> {
 }
 
 pub(super) const CONVERT: &str = "convert the topics to a list of {name, partitions, replicationFactor, configs}, for \
-    example with yq, and pipe that to --topics-file -";
+    example with yq, and pass its output as the topics";
 
 /// The keys that group settings. At the top of a file, they do not name a topic.
 const SECTIONS: &str = "kafka spring app application global common cluster broker producer consumer server spec \

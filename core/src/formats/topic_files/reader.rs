@@ -26,8 +26,7 @@ use crate::{
 
 /// The most names that a note lists.
 const MOST_NAMES: usize = 20;
-const RENDER: &str =
-    "render the template first, for example with helm template or envsubst, and pipe that to --topics-file -";
+const RENDER: &str = "render the template first, for example with helm template or envsubst, and pass its output as the topics";
 
 /// Reads the topics of one cluster from files, each given as its name and its text.
 ///

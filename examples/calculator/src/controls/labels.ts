@@ -58,8 +58,11 @@ export const faultOf = (label: string, wrong?: Wrong): string =>
 
 /** The options and the shorthand of the library's messages, and the page's words for them. */
 const ADVICE: readonly (readonly [option: string | RegExp, words: string])[] = [
-  ["set exempt.internal (--exempt-internal-topics)", "exempt Kafka's internal topics"],
+  ["set exempt.internal", "exempt Kafka's internal topics"],
   [/ \(--[a-z-]+\)/g, ""],
+  ["add it to the option retiring", "mark it as retiring"],
+  [/\bbalanceLeaders\b/g, "balance-leaders"],
+  [/\bchangeReplicationFactor\b/g, "change-replication-factor"],
   ["set partial to plan", "select the option below to plan"],
   [/, RF (?=\d)/g, " for a replication factor of "],
   [/\bRF (?=\d)/g, "replication factor "],
