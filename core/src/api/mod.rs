@@ -149,3 +149,6 @@ pub use reply::{Receive, Reply};
 pub use request::broker_set::Failing;
 pub use request::inputs::StateOrPlan;
 pub use strays::{FindStraysRequest, find_strays};
+
+#[doc(hidden)]
+pub use crate::spelling::Reader;

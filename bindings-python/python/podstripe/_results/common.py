@@ -3,9 +3,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
-from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall, _Text
+from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall
 from .._pickles import with_added_fields
 from .._types import UNKNOWN, Rule, Unknown
 from .enums import (
@@ -24,8 +24,8 @@ from .enums import (
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Exposure(Record):
+@dataclass(frozen=True, slots=True)
+class Exposure:
     """A topic's exposure to a pod."""
 
     pod: str
@@ -43,8 +43,8 @@ class Exposure(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PlacementWarning(Record):
+@dataclass(frozen=True, slots=True)
+class PlacementWarning:
     """A warning about a placement."""
 
     code: WarningCode
@@ -61,8 +61,8 @@ class PlacementWarning(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class BrokerLoad(Record):
+@dataclass(frozen=True, slots=True)
+class BrokerLoad:
     """The load on one broker."""
 
     broker: int
@@ -81,8 +81,8 @@ class BrokerLoad(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class BrokerDisk(Record):
+@dataclass(frozen=True, slots=True)
+class BrokerDisk:
     """The data and disk use of one broker, before and after a plan."""
 
     broker: int
@@ -109,8 +109,8 @@ class BrokerDisk(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class PlacementBalance(Record):
+@dataclass(frozen=True, slots=True)
+class PlacementBalance:
     """The load of the whole cluster before and after a balanced placement, which is not the one that Kafka would
     choose."""
 
@@ -125,8 +125,8 @@ class PlacementBalance(Record):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ExistingTopic(Record):
+@dataclass(frozen=True, slots=True)
+class ExistingTopic:
     """A topic of a topics file that the cluster already has."""
 
     name: str
@@ -137,13 +137,12 @@ class ExistingTopic(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class TopicDifference(Record):
+@dataclass(frozen=True, slots=True)
+class TopicDifference:
     """A setting in which a topic differs from its file."""
 
     name: str
-    """`"partitions"`, `"replicationFactor"`, `"replicaAssignment"`, or the name of a config. Replica lists are written
-    as in `1:2,2:3`, for the partitions that both sides have."""
+    """`"partitions"`, `"replicationFactor"`, or the name of a config."""
     current: str
     """The value in the cluster."""
     desired: str
@@ -152,8 +151,8 @@ class TopicDifference(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Note(Record):
+@dataclass(frozen=True, slots=True)
+class Note:
     """A note about an input, such as skipped lines or missing information."""
 
     code: NoteCode
@@ -164,8 +163,8 @@ class Note(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class Settings(Record):
+@dataclass(frozen=True, slots=True)
+class Settings:
     """The rules and settings that a cluster was loaded with."""
 
     rules: Rows[Rule]
@@ -184,8 +183,8 @@ class Settings(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class Published(Record):
+@dataclass(frozen=True, slots=True)
+class Published:
     """The pods and rules that a cluster itself declares."""
 
     source: RuleSource
@@ -204,14 +203,14 @@ class Published(Record):
     """Why the rules are unknown, or `None` if they are known."""
     demoted: tuple[int, ...] = ()
     """The brokers that the rule topic records as demoted."""
-    suspects: Rows[Suspect] = NO_ROWS
+    suspects: Rows[Suspect] = ()
     """The brokers that a held or failed deployment keeps from leading, by id."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Suspect(Record):
+@dataclass(frozen=True, slots=True)
+class Suspect:
     """A broker that a held or failed deployment keeps from leading."""
 
     broker: int
@@ -225,8 +224,8 @@ class Suspect(Record):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class TopicState(Record):
+@dataclass(frozen=True, slots=True)
+class TopicState:
     """The current state of a topic."""
 
     name: str
@@ -249,8 +248,8 @@ class TopicState(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PartitionState(Record):
+@dataclass(frozen=True, slots=True)
+class PartitionState:
     """The current state of a partition."""
 
     partition: int
@@ -277,8 +276,8 @@ class PartitionState(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class Plan(_PlanExports, Record):
+@dataclass(frozen=True, slots=True)
+class Plan(_PlanExports):
     """A reassignment plan in the format of `kafka-reassign-partitions`."""
 
     partitions: Rows[PlanPartition]
@@ -289,8 +288,8 @@ class Plan(_PlanExports, Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PlanPartition(Record):
+@dataclass(frozen=True, slots=True)
+class PlanPartition:
     """One partition of a plan."""
 
     topic: str
@@ -305,8 +304,8 @@ class PlanPartition(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Finding(Record):
+@dataclass(frozen=True, slots=True)
+class Finding:
     """A problem or observation reported by a check."""
 
     code: FindingCode
@@ -327,8 +326,8 @@ class Finding(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Cause(Record):
+@dataclass(frozen=True, slots=True)
+class Cause:
     """A common cause of findings."""
 
     code: FindingCode
@@ -356,8 +355,8 @@ class Cause(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class NotChecked(Record):
+@dataclass(frozen=True, slots=True)
+class NotChecked:
     """A check that was skipped because of missing input."""
 
     what: str
@@ -367,8 +366,24 @@ class NotChecked(Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class Remedy(_SnakeCaseCall, Record):
+@with_rows
+@dataclass(frozen=True, slots=True)
+class Overview:
+    """A result in a few lines for people, as the command shows it. The wording may change in any release."""
+
+    headline: str
+    """The answer in one line."""
+    lines: Rows[OverviewLine]
+    """The main figures."""
+    not_checked: Rows[NotChecked]
+    """The skipped checks that no line mentions."""
+    text: str
+    """All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class Remedy(_SnakeCaseCall):
     """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
 
     call: RemedyCall
@@ -387,8 +402,23 @@ class Remedy(_SnakeCaseCall, Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class DiffSummary(Record):
+@dataclass(frozen=True, slots=True)
+class OverviewLine:
+    """One figure of an overview."""
+
+    label: str
+    """What the line is about, such as `fullest disk`."""
+    text: str
+    """The figure, in words."""
+    severity: Severity | None = None
+    """How much attention the figure needs, or `None` if it needs none."""
+    bytes: int | None = None
+    """The exact value of the rounded size that ends the text, or `None` if it ends otherwise."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class DiffSummary:
     """Change counts across all partitions."""
 
     partitions: int
@@ -419,8 +449,8 @@ class DiffSummary(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class BrokerChange(Record):
+@dataclass(frozen=True, slots=True)
+class BrokerChange:
     """The load on a broker before and after a change."""
 
     broker: int
@@ -436,39 +466,8 @@ class BrokerChange(Record):
 
 
 @with_added_fields
-@with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class Overview(_Text, Record):
-    """A result in a few lines for people, as the command shows it. The wording may change in any release."""
-
-    headline: str
-    """The answer in one line."""
-    lines: Rows[OverviewLine]
-    """The main figures."""
-    not_checked: Rows[NotChecked]
-    """The skipped checks that no line mentions."""
-    text: str
-    """All of the above as plain text, with one line for each cause of findings."""
-
-
-@with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class OverviewLine(Record):
-    """One figure of an overview."""
-
-    label: str
-    """What the line is about, such as `fullest disk`."""
-    text: str
-    """The figure, in words."""
-    severity: Severity | None = None
-    """How much attention the figure needs, or `None` if it needs none."""
-    bytes: int | None = None
-    """The exact value of the rounded size that ends the text, or `None` if it ends otherwise."""
-
-
-@with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class Share(_Fraction, Record):
+@dataclass(frozen=True, slots=True)
+class Share(_Fraction):
     """A part of a whole."""
 
     part: int
@@ -482,8 +481,8 @@ class Share(_Fraction, Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class WhatIf(Record):
+@dataclass(frozen=True, slots=True)
+class WhatIf:
     """One choice of interval and pod size."""
 
     interval: int
@@ -506,8 +505,8 @@ class WhatIf(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PodDisk(Record):
+@dataclass(frozen=True, slots=True)
+class PodDisk:
     """The data that a pod holds once every partition follows the rules."""
 
     pod: str | None
@@ -527,8 +526,8 @@ class PodDisk(Record):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class RolloutStep(Record):
+@dataclass(frozen=True, slots=True)
+class RolloutStep:
     """Brokers that can be restarted together."""
 
     pod: str | None
@@ -558,8 +557,8 @@ class RolloutStep(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PartitionAt(Record):
+@dataclass(frozen=True, slots=True)
+class PartitionAt:
     """A partition."""
 
     topic: str
@@ -570,8 +569,8 @@ class PartitionAt(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class BlockedCreation(Record):
+@dataclass(frozen=True, slots=True)
+class BlockedCreation:
     """Partitions that cannot be created while the brokers of a step shut down."""
 
     pod: str | None
@@ -584,8 +583,8 @@ class BlockedCreation(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class BrokerTime(Record):
+@dataclass(frozen=True, slots=True)
+class BrokerTime:
     """The minimum time that a broker spends sending or receiving."""
 
     broker: int
@@ -598,8 +597,8 @@ class BrokerTime(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class ClusterAction(Record):
+@dataclass(frozen=True, slots=True)
+class ClusterAction:
     """A change to the cluster, or a command to start."""
 
     kind: ActionKind
@@ -614,7 +613,7 @@ class ClusterAction(Record):
     """The partition id."""
     replicas: tuple[int, ...] = ()
     """The target replicas, preferred leader first."""
-    assignment: Rows[tuple[int, ...]] = NO_ROWS
+    assignment: Rows[tuple[int, ...]] = ()
     """The replicas of each new partition."""
     name: str | None = None
     """The name of the config."""
@@ -627,8 +626,8 @@ class ClusterAction(Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class RuleRecord(Record):
+@dataclass(frozen=True, slots=True)
+class RuleRecord:
     """A record to write to the rule topic."""
 
     key: str
@@ -639,8 +638,8 @@ class RuleRecord(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class InspectionWork(Record):
+@dataclass(frozen=True, slots=True)
+class InspectionWork:
     """One round of requests. A driver may skip it while the previous round is running."""
 
     configs: tuple[int, ...]
@@ -656,8 +655,8 @@ class InspectionWork(Record):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class TopicToInspect(Record):
+@dataclass(frozen=True, slots=True)
+class TopicToInspect:
     """The partitions of a topic whose replicas a driver must read."""
 
     topic: str
@@ -668,8 +667,8 @@ class TopicToInspect(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PartitionToInspect(Record):
+@dataclass(frozen=True, slots=True)
+class PartitionToInspect:
     """A partition whose replicas a driver must read."""
 
     partition: int
@@ -685,8 +684,8 @@ class PartitionToInspect(Record):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ProbeWork(Record):
+@dataclass(frozen=True, slots=True)
+class ProbeWork:
     """What a driver must do to collect samples."""
 
     topic: str
@@ -699,7 +698,7 @@ class ProbeWork(Record):
     """The brokers to probe, sorted by id."""
     history_seconds: int
     """How long samples are needed."""
-    features: Rows[FeatureTarget] = NO_ROWS
+    features: Rows[FeatureTarget] = ()
     """The features to test on each broker, if the driver tests any."""
 
 
@@ -725,8 +724,8 @@ class ProbeVerdict(Answer):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class TrafficWork(Record):
+@dataclass(frozen=True, slots=True)
+class TrafficWork:
     """The offsets that a driver must read."""
 
     topics: Rows[WatchedTopic]
@@ -739,8 +738,8 @@ class TrafficWork(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class BrokerComparison(Record):
+@dataclass(frozen=True, slots=True)
+class BrokerComparison:
     """The changes in the brokers since their restart."""
 
     compared: tuple[int, ...]
@@ -759,8 +758,8 @@ class BrokerComparison(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ProbeTarget(Record):
+@dataclass(frozen=True, slots=True)
+class ProbeTarget:
     """A broker and its partition of the probe's topic."""
 
     broker: int
@@ -773,8 +772,8 @@ class ProbeTarget(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class FeatureTarget(Record):
+@dataclass(frozen=True, slots=True)
+class FeatureTarget:
     """A broker to test with every codec and a large record, and with the ids that are given."""
 
     broker: int
@@ -791,8 +790,8 @@ class FeatureTarget(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ProbedBroker(Record):
+@dataclass(frozen=True, slots=True)
+class ProbedBroker:
     """The verdict on one broker with the new build."""
 
     broker: int
@@ -808,8 +807,8 @@ class ProbedBroker(Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class ProbeFigures(Record):
+@dataclass(frozen=True, slots=True)
+class ProbeFigures:
     """A summary of samples."""
 
     samples: int
@@ -828,8 +827,8 @@ class ProbeFigures(Record):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, repr=False, slots=True)
-class TrafficVerdict(Record):
+@dataclass(frozen=True, slots=True)
+class TrafficVerdict:
     """The verdict on the applications' traffic."""
 
     status: ProbeStatus
@@ -852,8 +851,8 @@ class TrafficVerdict(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class WatchedTopic(Record):
+@dataclass(frozen=True, slots=True)
+class WatchedTopic:
     """The partitions of a topic whose offsets a driver must read."""
 
     topic: str
@@ -867,8 +866,8 @@ class WatchedTopic(Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class ConfigDifference(Record):
+@dataclass(frozen=True, slots=True)
+class ConfigDifference:
     """One line about changed configs."""
 
     names: tuple[str, ...]
@@ -883,8 +882,8 @@ class ConfigDifference(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class LostReplica(Record):
+@dataclass(frozen=True, slots=True)
+class LostReplica:
     """A replica that lacks records."""
 
     broker: int
@@ -897,8 +896,8 @@ class LostReplica(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class TrafficProblem(Record):
+@dataclass(frozen=True, slots=True)
+class TrafficProblem:
     """A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is
     unknown."""
 

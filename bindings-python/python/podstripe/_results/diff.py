@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -11,6 +11,7 @@ from .common import (
     DiffSummary,
     Finding,
     Note,
+    Overview,
 )
 from .enums import (
     ChangeKind,
@@ -29,16 +30,18 @@ class Diff(Answer):
     """The partitions that differ, by topic and partition."""
     brokers: Rows[BrokerChange]
     """The load on each broker before and after, sorted by id."""
-    findings: Rows[Finding] = NO_ROWS
+    findings: Rows[Finding] = ()
     """Problems that prevent reaching the second assignment. Empty unless brokers are given."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Note] = ()
     """Notes about the input."""
+    overview: Overview = NOT_SET
+    """The differences in words."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PartitionChange(Record):
+@dataclass(frozen=True, slots=True)
+class PartitionChange:
     """A partition that differs."""
 
     topic: str

@@ -3,11 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
 )
 
 
@@ -19,14 +20,16 @@ class Election(Answer):
 
     partitions: Rows[Elected]
     """The partitions, by topic and partition."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Note] = ()
     """Notes about the result."""
+    overview: Overview = NOT_SET
+    """The election in words."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Elected(Record):
+@dataclass(frozen=True, slots=True)
+class Elected:
     """A partition to elect a leader for."""
 
     topic: str

@@ -4,11 +4,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
     PlacementWarning,
 )
 from .enums import (
@@ -33,16 +34,18 @@ class Explanation(Answer):
     """The brokers, sorted by id."""
     topics: Rows[ExplainedTopic]
     """The topics, in the order of the request."""
-    warnings: Rows[PlacementWarning] = NO_ROWS
+    warnings: Rows[PlacementWarning] = ()
     """Warnings to review before using the placement."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Note] = ()
     """Notes about the cluster."""
+    overview: Overview = NOT_SET
+    """What was placed and what failed, in words."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ExplainedBroker(Record):
+@dataclass(frozen=True, slots=True)
+class ExplainedBroker:
     """A broker as seen by the placer."""
 
     id: int
@@ -58,27 +61,27 @@ class ExplainedBroker(Record):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ExplainedTopic(Record):
+@dataclass(frozen=True, slots=True)
+class ExplainedTopic:
     """A topic and the reasons for its placement."""
 
     name: str
     """The topic."""
     replication_factor: int | None = None
     """The replication factor."""
-    specs: Rows[ExplainedSpec] = NO_ROWS
+    specs: Rows[ExplainedSpec] = ()
     """The runs of partitions that were placed together, in partition order."""
-    partitions: Rows[ExplainedPartition] = NO_ROWS
+    partitions: Rows[ExplainedPartition] = ()
     """The new partitions, sorted by id."""
-    resonance: Rows[Resonance] = NO_ROWS
+    resonance: Rows[Resonance] = ()
     """The balance across seeds for each set of eligible brokers. Empty unless requested."""
     error: dict[str, Any] | None = None
     """The placement error."""
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class ExplainedSpec(Record):
+@dataclass(frozen=True, slots=True)
+class ExplainedSpec:
     """Consecutive partitions that were placed together."""
 
     start: int
@@ -96,8 +99,8 @@ class ExplainedSpec(Record):
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ExplainedPartition(Record):
+@dataclass(frozen=True, slots=True)
+class ExplainedPartition:
     """A partition."""
 
     partition: int
@@ -112,8 +115,8 @@ class ExplainedPartition(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Resonance(Record):
+@dataclass(frozen=True, slots=True)
+class Resonance:
     """How evenly other seeds would place the partitions of one set of brokers."""
 
     pod: str | None
@@ -136,8 +139,8 @@ class Resonance(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class ExplainedReplica(Record):
+@dataclass(frozen=True, slots=True)
+class ExplainedReplica:
     """A replica and the reason for its placement."""
 
     broker: int
@@ -149,8 +152,8 @@ class ExplainedReplica(Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class Distribution(Record):
+@dataclass(frozen=True, slots=True)
+class Distribution:
     """The distribution of broker load across seeds."""
 
     min: int
@@ -164,8 +167,8 @@ class Distribution(Record):
 
 
 @with_added_fields
-@dataclass(frozen=True, repr=False, slots=True)
-class Seeds(Record):
+@dataclass(frozen=True, slots=True)
+class Seeds:
     """Consecutive seeds."""
 
     from_: int

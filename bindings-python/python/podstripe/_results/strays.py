@@ -3,11 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
 )
 from .enums import (
     MovedState,
@@ -36,14 +37,16 @@ class Strays(Answer):
     """Total size of stray logs in bytes."""
     stray_bytes_by_broker: dict[int, int]
     """Size of stray logs in bytes, for each broker that has any."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Note] = ()
     """Notes about the input."""
+    overview: Overview = NOT_SET
+    """The result in words."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class FoundLog(Record):
+@dataclass(frozen=True, slots=True)
+class FoundLog:
     """A log on a broker's disk."""
 
     broker: int
@@ -66,8 +69,8 @@ class FoundLog(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class UnscannedDir(Record):
+@dataclass(frozen=True, slots=True)
+class UnscannedDir:
     """A log directory that could not be read."""
 
     broker: int
@@ -80,8 +83,8 @@ class UnscannedDir(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class MissingReplica(Record):
+@dataclass(frozen=True, slots=True)
+class MissingReplica:
     """An assigned replica with no log on disk."""
 
     broker: int

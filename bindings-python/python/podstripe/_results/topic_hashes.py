@@ -3,11 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
+    Overview,
 )
 
 
@@ -21,14 +22,16 @@ class TopicHashes(Answer):
     """The topics, by name."""
     groups: Rows[GroupHash]
     """The groups, in the order given."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Note] = ()
     """Notes about the input."""
+    overview: Overview = NOT_SET
+    """The number of known hashes, in words."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class TopicHash(Record):
+@dataclass(frozen=True, slots=True)
+class TopicHash:
     """A topic's hash, as computed by Kafka 4.1 and later."""
 
     topic: str
@@ -45,8 +48,8 @@ class TopicHash(Record):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class GroupHash(Record):
+@dataclass(frozen=True, slots=True)
+class GroupHash:
     """The metadata hash that Kafka stores for a group."""
 
     group: str

@@ -57,7 +57,9 @@ fn explained(request: &ExplainRequest, fitted: Fitted) -> Result<Explanation, Er
         explanation.warnings.clear();
     }
     explanation.warnings.splice(..0, fitted.warnings);
-    Ok(Explanation { notes: fitted.notes, ..explanation })
+    explanation.notes = fitted.notes;
+    explanation.summarize();
+    Ok(explanation)
 }
 
 impl ExplainRequest {
