@@ -5,7 +5,7 @@ use pyo3::{
     exceptions::PyKeyError,
     prelude::*,
     sync::PyOnceLock,
-    types::{IntoPyDict as _, PyDict, PyList, PyMappingProxy, PyString, PyTuple, PyType},
+    types::{IntoPyDict as _, PyDict, PyList, PyString, PyTuple, PyType},
 };
 use std::sync::{Arc, OnceLock};
 
@@ -58,6 +58,15 @@ impl Placement {
         let Some(error) = self.placed.first_error() else { return Ok(()) };
         py.import("podstripe._clients")?.getattr("warn_of_export")?.call1((error, 1)).map(drop)
     }
+}
+
+/// Returns the rows of an attribute as a `Table`.
+fn table<'py>(name: &str, rows: Bound<'py, PyAny>) -> PyResult<Bound<'py, PyAny>> {
+    rows.py().import("podstripe._table")?.getattr("placement_table")?.call1((name, rows))
+}
+
+fn read_only<'py>(dict: &Bound<'py, PyDict>) -> PyResult<Bound<'py, PyAny>> {
+    dict.py().import("podstripe._read_only")?.getattr("ReadOnlyDict")?.call1((dict,))
 }
 
 /// An object that is made once.
@@ -130,7 +139,7 @@ impl Placement {
     /// With a topics file, its topics that the cluster already has.
     #[getter]
     fn existing<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        object_of(py, || &self.answer().existing)
+        table("existing", object_of(py, || &self.answer().existing)?)
     }
 
     /// How partitions were grouped: "controller" by consecutive run, or "grouped" by set of eligible brokers.
@@ -149,7 +158,7 @@ impl Placement {
                     topics.set_item(&topic.name, TopicPlacement::new(&self.placed, at))?;
                 }
             }
-            py.import("podstripe._read_only")?.getattr("ReadOnlyDict")?.call1((topics,))
+            read_only(&topics)
         })
     }
 
@@ -163,14 +172,14 @@ impl Placement {
                     errors.set_item(&topic.name, exception(py, error)?)?;
                 }
             }
-            Ok(PyMappingProxy::new(py, errors.as_mapping()))
+            read_only(&errors)
         })
     }
 
     /// Warnings to review before using the placement.
     #[getter]
     fn warnings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        self.warnings.get(py, || object_of(py, || &self.answer().warnings))
+        self.warnings.get(py, || table("warnings", object_of(py, || &self.answer().warnings)?))
     }
 
     /// "fine" if no finding is an error or a warning, and otherwise "findings".
@@ -184,14 +193,14 @@ impl Placement {
     #[getter]
     fn findings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
-        object_of(py, || &check.findings)
+        table("findings", object_of(py, || &check.findings)?)
     }
 
     /// The checks that were skipped for lack of input.
     #[getter]
     fn not_checked<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
-        object_of(py, || &check.not_checked)
+        table("not_checked", object_of(py, || &check.not_checked)?)
     }
 
     /// The result in a few lines for people, which `print` shows.
@@ -216,13 +225,13 @@ impl Placement {
     /// Notes about the input.
     #[getter]
     fn notes<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        object_of(py, || &self.answer().notes)
+        table("notes", object_of(py, || &self.answer().notes)?)
     }
 
     /// The load of this placement on each broker, sorted by id.
     #[getter]
     fn load<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        self.load.get(py, || object_of(py, || self.answer().load()))
+        self.load.get(py, || table("load", object_of(py, || self.answer().load())?))
     }
 
     /// Returns the result as JSON. Every engine produces the same bytes.
@@ -314,7 +323,7 @@ impl Placement {
         this.getattr("overview")?.getattr("text")
     }
 
-    /// Returns the tables that a notebook shows.
+    /// Returns what a notebook shows.
     #[pyo3(name = "_repr_html_")]
     fn html<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
         this.py().import("podstripe._display")?.getattr("placement_html")?.call1((this,))

@@ -117,6 +117,12 @@ const PHRASES: &[[&str; 3]] = &[
         "and pass its output as the topics",
         "and pipe that to --topics-file -",
     ],
+    [
+        ", or add a planned broker with addBrokers",
+        ", or add a planned broker with add_brokers",
+        // The command has no what-if.
+        "",
+    ],
     ["run balanceLeaders first", "run balance_leaders first", "run balance-leaders first"],
     [
         "run balanceLeaders with brokerIds",

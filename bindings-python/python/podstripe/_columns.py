@@ -4,37 +4,14 @@ from __future__ import annotations
 
 import json
 from dataclasses import is_dataclass
-from typing import Any, get_type_hints
+from typing import Any
 
 from ._cluster import Cluster
 from ._errors import InvalidRequestError
-from ._frames import row_class_in
-from ._native import Placement
-from ._results.common import BrokerLoad, ExistingTopic, Finding, NotChecked, Note, PlacementWarning, TopicState
-from ._results.partition_row import PartitionRow
-from ._results.replica_row import ReplicaRow
-from ._table import LargeTable, Source, table_of
-from ._types import Broker, Rule
+from ._frames import field_types, row_class_in
+from ._table import Source, Tabular, table_of
 
-ROW_CLASSES: dict[type, dict[str, type]] = {
-    Cluster: {
-        "brokers": Broker,
-        "topics": TopicState,
-        "rules": Rule,
-        "notes": Note,
-        "partitions": PartitionRow,
-        "replicas": ReplicaRow,
-    },
-    Placement: {
-        "findings": Finding,
-        "not_checked": NotChecked,
-        "warnings": PlacementWarning,
-        "notes": Note,
-        "load": BrokerLoad,
-        "existing": ExistingTopic,
-    },
-}
-"""The tables of the classes that have no annotations at run time."""
+CLUSTER_TABLES = ("brokers", "topics", "rules", "notes", "partitions", "replicas")
 
 
 def to_columns(result: object, table: str) -> dict[str, list[Any]]:
@@ -49,23 +26,23 @@ def to_columns(result: object, table: str) -> dict[str, list[Any]]:
     >>> to_columns(cluster.fix(), "moves")
     {'topic': [], 'partition': [], 'before': [], 'after': [], 'added': [], 'removed': [], 'bytes': []}
     """
-    tables = ROW_CLASSES.get(type(result)) or _tables(type(result))
+    tables = CLUSTER_TABLES if isinstance(result, Cluster) else _tables(type(result))
     owner = type(result).__name__
     if table not in tables:
         raise _invalid(table, f"{owner} has no table {table!r}; it has {', '.join(tables) or 'none'}")
     rows = getattr(result, table)
     if rows is None:
         raise _invalid(table, f"{owner}.{table} is None")
-    if not isinstance(rows, LargeTable):
-        rows = table_of(rows, Source(type(result), table, tables[table]))
+    if not isinstance(rows, Tabular):
+        rows = table_of(rows, Source(type(result), table))
     columns: dict[str, list[Any]] = rows.to_columns()
     return columns
 
 
-def _tables(owner: type) -> dict[str, type]:
-    """Returns the class of the rows in each field that lists some."""
-    hints = get_type_hints(owner) if is_dataclass(owner) else {}
-    return {name: row_class for name, hint in hints.items() if (row_class := row_class_in(hint))}
+def _tables(owner: type) -> tuple[str, ...]:
+    """Returns the fields that list rows."""
+    hints = field_types(owner) if is_dataclass(owner) else {}
+    return tuple(name for name, hint in hints.items() if row_class_in(hint))
 
 
 def _invalid(table: str, problem: str) -> InvalidRequestError:

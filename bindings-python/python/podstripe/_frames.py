@@ -5,12 +5,13 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import fields, is_dataclass
+from functools import cache
 from importlib import import_module
 from importlib.util import find_spec
 from types import NoneType, UnionType
 from typing import Any, Literal, NamedTuple, Union, get_args, get_origin, get_type_hints
 
-from . import UNKNOWN, Unknown
+from . import UNKNOWN, Placement, Unknown, _placement_data
 
 PLAIN_COLUMN = "value"
 """The only column of a table whose rows are not records."""
@@ -39,8 +40,14 @@ def row_class_of(table: Any) -> type | None:
     if row_class is not None:
         return row_class  # type: ignore[no-any-return]
     if is_dataclass(owner):
-        return row_class_in(get_type_hints(owner)[name])
+        return row_class_in(field_types(owner)[name])
     return type(table[0]) if table else None
+
+
+@cache
+def field_types(owner: type) -> dict[str, Any]:
+    """Returns the annotation of each field of a dataclass."""
+    return get_type_hints(_placement_data.Placement if owner is Placement else owner)
 
 
 def row_class_in(hint: Any) -> type | None:
@@ -133,7 +140,7 @@ def _typed_columns(table: Any) -> Iterator[tuple[Column, list[Any]]]:
 
 
 def _flattened(row_class: type, path: tuple[str, ...], *, is_optional: bool) -> Iterator[Column]:
-    hints = get_type_hints(row_class)
+    hints = field_types(row_class)
     for field in fields(row_class):
         hint, own_path = hints[field.name], (*path, field.name)
         may_lack = is_optional or NoneType in _members(hint) or field.default is None

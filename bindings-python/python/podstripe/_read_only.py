@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from itertools import islice
 from typing import Any, NoReturn, TypeVar
 
 Item = TypeVar("Item")
+MAX_SHOWN = 10
 
 
 class ReadOnlyDict(dict[str, Item]):
@@ -16,6 +18,12 @@ class ReadOnlyDict(dict[str, Item]):
         raise TypeError("a result cannot be changed; copy this mapping with dict()")
 
     __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = _reject
+
+    def __repr__(self) -> str:
+        shown = [f"{key!r}: {value!r}" for key, value in islice(self.items(), MAX_SHOWN)]
+        if len(self) > MAX_SHOWN:
+            shown.append(f"<{len(self) - MAX_SHOWN} more>")
+        return f"{{{', '.join(shown)}}}"
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (dict(self),)

@@ -7,6 +7,8 @@ from enum import EnumType
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple, SupportsIndex, TypeVar, overload
 
+from . import _native
+
 if TYPE_CHECKING:
     import pandas
     import polars
@@ -124,6 +126,11 @@ def table_of(rows: Iterable[Any], source: Source) -> Table[Any]:
     table: Table[Any] = tuple.__new__(_SerializableTable, rows)
     table._source = source
     return table
+
+
+def placement_table(name: str, rows: tuple[Any, ...] | None) -> Table[Any] | None:
+    """Returns an attribute of a placement as a table."""
+    return None if rows is None else table_of(rows, Source(_native.Placement, name))
 
 
 class LargeTable(Tabular, Sequence[Row_co]):

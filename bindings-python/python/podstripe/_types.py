@@ -10,6 +10,7 @@ from typing import Any, Final, Literal
 from ._ids import IdsLike
 from ._keyed import with_key
 from ._pickles import with_added_fields
+from ._record import Record
 
 Counts = dict[str, int]
 """The number of findings, by severity."""
@@ -30,8 +31,8 @@ UNKNOWN: Final[Literal[Unknown.UNKNOWN]] = Unknown.UNKNOWN
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Broker:
+@dataclass(frozen=True, repr=False, slots=True)
+class Broker(Record):
     """A broker. As in Kafka, `""` is a valid rack or pod name; `None` means no rack or pod."""
 
     id: int
@@ -43,8 +44,8 @@ class Broker:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Topic:
+@dataclass(frozen=True, repr=False, slots=True)
+class Topic(Record):
     """A topic to place. To add partitions, set `start_partition` to the current count, and either `partitions` to the
     number to add or `total_partitions` to the final count. A cluster supplies that start and the replication factor.
 
@@ -66,8 +67,8 @@ class Topic:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Exemptions:
+@dataclass(frozen=True, repr=False, slots=True)
+class Exemptions(Record):
     """Topics that stay entirely out of a rule's pod: by name, by prefix, and Kafka's internal topics."""
 
     topics: Sequence[str] | None = None
@@ -76,8 +77,8 @@ class Exemptions:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Canary:
+@dataclass(frozen=True, repr=False, slots=True)
+class Canary(Record):
     """The canary rule: every `interval`th partition of each topic goes to the pod, all others stay out of it."""
 
     pod: str | None = None
@@ -87,8 +88,8 @@ class Canary:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Rule:
+@dataclass(frozen=True, repr=False, slots=True)
+class Rule(Record):
     """An isolation rule: exactly one of `interval`, `ranges` (first, end) and `partitions`."""
 
     pod: str
@@ -99,8 +100,8 @@ class Rule:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Spec:
+@dataclass(frozen=True, repr=False, slots=True)
+class Spec(Record):
     """Consecutive partitions that were placed together over one set of brokers."""
 
     start: int
@@ -111,8 +112,8 @@ class Spec:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Group:
+@dataclass(frozen=True, repr=False, slots=True)
+class Group(Record):
     """A group and its subscribed topics. `type` is "consumer", "share", "streams" or "classic"; `client_rack` is
     whether a classic group's members set `client.rack`."""
 
@@ -123,8 +124,8 @@ class Group:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Member:
+@dataclass(frozen=True, repr=False, slots=True)
+class Member(Record):
     """A consumer group member. `topics` defaults to all topics; `partitions` is its current assignment, by topic.
     `canary` overrides detection by id. `generation` is the group generation of that assignment, used to ignore
     partitions it no longer owns."""
@@ -139,8 +140,8 @@ class Member:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class PartitionLog:
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionLog(Record):
     """A partition's log on its leader: offsets, bytes, and bytes per second.
 
     `highest_remote` is -1 if the leader knows of no uploads. `segments` lists the base offset and size in bytes of each

@@ -123,7 +123,8 @@ pub(crate) fn storage(
     } else if let Some(topics) = names(without_size.iter().copied()) {
         (format!("replica sizes of {topics}"), "the output of kafka-log-dirs for all topics", Vec::new())
     } else if !unlimited.is_empty() && !limited.is_empty() {
-        (format!("disk capacities of {}", named(&unlimited)), "a snapshot that covers all brokers", unlimited)
+        let input = "a snapshot that covers all brokers, or add a planned broker with addBrokers";
+        (format!("disk capacities of {}", named(&unlimited)), input, unlimited)
     } else {
         return None;
     };
