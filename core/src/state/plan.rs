@@ -1,9 +1,9 @@
 //! A plan: which replicas some partitions are to have.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
-use crate::cluster::BrokerId;
+use crate::{cluster::BrokerId, sorting::OrderBy as _};
 
 /// The target replicas of a set of partitions, in input order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -11,6 +11,9 @@ pub struct Plan {
     /// The partitions, without duplicates.
     pub entries: Vec<PlanEntry>,
 }
+
+/// The entries of each topic of a plan, sorted by partition.
+pub(crate) type EntriesByTopic<'a> = BTreeMap<&'a str, Vec<&'a PlanEntry>>;
 
 /// Version 1 of what `kafka-reassign-partitions` takes; a plan has no other.
 impl Serialize for Plan {
@@ -105,6 +108,24 @@ impl Plan {
     #[must_use]
     pub fn rows(&self) -> Vec<Row<'_>> {
         self.entries.iter().map(PlanEntry::row).collect()
+    }
+
+    /// Groups the entries by topic. If a partition is listed twice, its last entry counts.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn by_topic(&self) -> EntriesByTopic<'_> {
+        let mut topics = EntriesByTopic::new();
+        for run in self.entries.chunk_by(|left, right| left.topic == right.topic) {
+            let Some(first) = run.first() else { continue };
+            topics.entry(&first.topic).or_default().extend(run);
+        }
+        for entries in topics.values_mut() {
+            if !entries.is_sorted_by(|left, right| left.partition < right.partition) {
+                entries.reverse();
+                entries.order_by_key(|entry| entry.partition);
+                entries.dedup_by_key(|entry| entry.partition);
+            }
+        }
+        topics
     }
 }
 

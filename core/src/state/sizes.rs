@@ -37,6 +37,11 @@ impl Log {
     pub(crate) const fn new(partition: i32, dir: u32, size: i64, offset_lag: i64, is_future: bool) -> Self {
         Self { partition, dir, position: 0, is_future, size, offset_lag }
     }
+
+    /// Sets the position of a log for [`Sizes::with_logs`].
+    pub(crate) const fn at(self, position: u32) -> Self {
+        Self { position, ..self }
+    }
 }
 
 /// The log directories that brokers reported, and the replicas in them.
@@ -108,13 +113,7 @@ impl SizesBuilder {
             logs.push(Log { position: self.count, ..log });
         }
         self.count = self.count.saturating_add(1);
-        if let Some(bytes) = self.sizes.dir_bytes.get_mut(log.dir as usize) {
-            *bytes += i128::from(log.size);
-        }
-        if !log.is_future {
-            self.sizes.replicas += 1;
-            self.sizes.replica_bytes += u128::from(log.size.unsigned_abs());
-        }
+        self.sizes.add_to_sums(&log);
         self.topics.len() > known
     }
 
@@ -247,16 +246,65 @@ impl Sizes {
         self.topics = topics.map(|(name, logs)| (rename(&name).into(), logs)).collect();
     }
 
-    /// Returns a builder that has the brokers and directories of this table, but no logs.
-    pub(crate) fn without_logs(&self) -> SizesBuilder {
-        let sizes = Self {
+    /// Returns a table in which some topics have other logs, and that has no write rates.
+    ///
+    /// The topics are sorted by name, and their logs by partition and broker. A log that stays has its position, and
+    /// the `added` new ones are numbered from [`count`](Self::count).
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn with_logs(&self, replaced: Vec<(Box<str>, Vec<Log>)>, added: usize) -> Self {
+        let mut topics = Vec::with_capacity(self.topics.len());
+        let mut replaced = replaced.into_iter().peekable();
+        for (name, logs) in &self.topics {
+            while let Some(topic) = replaced.next_if(|(other, _)| other < name) {
+                topics.push(topic);
+            }
+            topics.push(
+                replaced.next_if(|(other, _)| other == name).unwrap_or_else(|| (name.clone(), logs.clone())),
+            );
+        }
+        topics.extend(replaced);
+        topics.retain(|(_, logs)| !logs.is_empty());
+
+        let mut sizes = Self {
             brokers: self.brokers.clone(),
             dirs: self.dirs.clone(),
             failed: self.failed.clone(),
             dir_bytes: alloc::vec![0; self.dirs.len()],
             ..Self::default()
         };
-        SizesBuilder { sizes, ..SizesBuilder::default() }
+        // Each position in use is marked with 1, and then replaced by the number of marks before it.
+        let mut positions = alloc::vec![0_u32; self.count() + added];
+        for (_, logs) in &topics {
+            for log in logs {
+                sizes.add_to_sums(log);
+                if let Some(mark) = positions.get_mut(log.position as usize) {
+                    *mark = 1;
+                }
+            }
+        }
+        let mut next = 0;
+        for position in &mut positions {
+            next += core::mem::replace(position, next);
+        }
+        for (_, logs) in &mut topics {
+            for log in logs {
+                log.position = positions.get(log.position as usize).copied().unwrap_or(u32::MAX);
+            }
+        }
+        sizes.topics = topics.into_iter().collect();
+        sizes
+    }
+
+    #[inline]
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn add_to_sums(&mut self, log: &Log) {
+        if let Some(bytes) = self.dir_bytes.get_mut(log.dir as usize) {
+            *bytes += i128::from(log.size);
+        }
+        if !log.is_future {
+            self.replicas += 1;
+            self.replica_bytes += u128::from(log.size.unsigned_abs());
+        }
     }
 
     /// Describes the first broker, directory or replica that is listed twice.

@@ -1,10 +1,10 @@
 //! Topics as they stand.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
 use super::{
-    CLEANUP_POLICY, Plan, PlanEntry, REMOTE_STORAGE, Row, USED_TOPIC_CONFIGS,
+    CLEANUP_POLICY, EntriesByTopic, Plan, PlanEntry, REMOTE_STORAGE, Row, USED_TOPIC_CONFIGS,
     config_names::CONFLUENT_TIERING, missing,
 };
 use crate::{cluster::BrokerId, sorting::OrderBy as _};
@@ -140,14 +140,8 @@ impl ClusterState {
     pub fn from_plan(plan: &Plan) -> Self {
         let mut entries: Vec<&PlanEntry> = plan.entries.iter().collect();
         entries.order_by_key(|entry| entry.key());
-        let partition = |entry: &&PlanEntry| PartitionState {
-            partition: entry.partition,
-            replicas: entry.replicas.clone(),
-            log_dirs: entry.log_dirs.clone(),
-            ..PartitionState::default()
-        };
         let topics = entries.chunk_by(|left, right| left.topic == right.topic).map(|topic| TopicState {
-            partitions: topic.iter().map(partition).collect(),
+            partitions: topic.iter().copied().map(PartitionState::of_entry).collect(),
             ..TopicState::named(topic.first().map_or("", |entry| &entry.topic))
         });
         Self { topics: topics.collect() }
@@ -165,17 +159,12 @@ impl ClusterState {
     /// Returns the state after a plan completes. The plan's replicas are all in sync, and their leaders are unknown.
     #[must_use]
     pub fn after(&self, plan: &Plan) -> Self {
-        self.changed_by(plan, |partition, entry| PartitionState {
-            partition: partition.partition,
-            replicas: entry.replicas.clone(),
-            log_dirs: entry.log_dirs.clone(),
-            ..PartitionState::default()
-        })
+        self.changed_by(&plan.by_topic(), &|_, entry| PartitionState::of_entry(entry))
     }
 
     /// Returns the state just after a plan starts, when no new replica has caught up.
     pub(crate) fn during(&self, plan: &Plan) -> Self {
-        self.changed_by(plan, |partition, PlanEntry { replicas: target, .. }| {
+        self.changed_by(&plan.by_topic(), &|partition, PlanEntry { replicas: target, .. }| {
             let removing = missing(&partition.replicas, target);
             PartitionState {
                 replicas: [target.as_slice(), &removing].concat(),
@@ -187,22 +176,33 @@ impl ClusterState {
         })
     }
 
-    fn changed_by(&self, plan: &Plan, change: fn(&PartitionState, &PlanEntry) -> PartitionState) -> Self {
-        let planned: BTreeMap<_, &PlanEntry> =
-            plan.entries.iter().map(|entry| (entry.key(), entry)).collect();
-        let mut changed = self.clone();
-        for topic in &mut changed.topics {
-            let name = topic.name.as_str();
-            let own: Vec<&PlanEntry> =
-                planned.range((name, i32::MIN)..=(name, i32::MAX)).map(|(_, it)| *it).collect();
-            for partition in &mut topic.partitions {
-                let found = own.binary_search_by_key(&partition.partition, |entry| entry.partition);
-                if let Some(entry) = found.ok().and_then(|at| own.get(at)) {
-                    *partition = change(partition, entry);
-                }
+    /// Returns a copy in which `change` has replaced each partition that a plan names.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn changed_by(
+        &self,
+        plan: &EntriesByTopic<'_>,
+        change: &dyn Fn(&PartitionState, &PlanEntry) -> PartitionState,
+    ) -> Self {
+        let mut topics = Vec::with_capacity(self.topics.len());
+        for topic in &self.topics {
+            let entries = plan.get(topic.name.as_str()).map_or(&[][..], Vec::as_slice);
+            let mut partitions = Vec::with_capacity(topic.partitions.len());
+            for now in &topic.partitions {
+                let found = entries.binary_search_by_key(&now.partition, |entry| entry.partition);
+                partitions.push(match found.ok().and_then(|at| entries.get(at)) {
+                    Some(entry) => change(now, entry),
+                    None => now.clone(),
+                });
             }
+            topics.push(TopicState {
+                name: topic.name.clone(),
+                id: topic.id.clone(),
+                configs: topic.configs.clone(),
+                partitions,
+                ..*topic
+            });
         }
-        changed
+        Self { topics }
     }
 
     /// Returns the topic with this name.
@@ -302,6 +302,17 @@ impl TopicState {
 }
 
 impl PartitionState {
+    /// Returns the partition of a plan, whose leader and ISR are unknown.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn of_entry(entry: &PlanEntry) -> Self {
+        Self {
+            partition: entry.partition,
+            replicas: entry.replicas.clone(),
+            log_dirs: entry.log_dirs.clone(),
+            ..Self::default()
+        }
+    }
+
     /// Returns whether the ISR is unknown, or lacks a replica.
     pub(crate) fn may_lag(&self) -> bool {
         self.isr.as_ref().is_none_or(|isr| isr.len() != self.replicas.len())

@@ -31,6 +31,8 @@ pub(crate) enum Purpose {
     Validate,
     /// Its cost is estimated. That is no gate, so a fact that only its safety depends on does not fail it.
     Estimate,
+    /// `after` projects it. Only its errors count, except those about the rules, so routine moves are not checked.
+    Project,
     /// `apply` runs it, and refuses on any error.
     Apply(Consent),
     /// A driver without a journal creates it, and refuses on any error.

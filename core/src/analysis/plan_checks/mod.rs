@@ -16,6 +16,7 @@ pub(super) mod overview;
 mod racks;
 pub(super) mod receivers;
 pub(super) mod review;
+mod routine;
 pub(super) mod severities;
 pub(super) mod skews;
 pub(super) mod totals;

@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, collections::BTreeSet, format, vec::Vec};
 
 use super::{
-    change::{DiskUse, Known, Proposal},
+    change::{DiskUse, Known, Proposal, Purpose},
     creation::{Creation, already_created, check_creations, split},
     failed_replicas::check_failed_replicas,
     in_sync::check_in_sync,
@@ -13,6 +13,7 @@ use super::{
     outcome::Review,
     racks::check_racks,
     receivers::unfit_receivers,
+    routine::{has_conflicting_rules, without_routine_moves},
     severities::Grader,
     skews::excuse_skews,
     validate::{PlanOptions, check_plan},
@@ -21,7 +22,7 @@ use super::{
 use crate::{
     analysis::{
         DiskLimits, Finding, FindingCode, Ledger, NotChecked, Severity, Topics, Transfer, hollow_in_plan,
-        ignored_rules, located, unknowns,
+        ignored_rules, place_of, unknowns,
     },
     error::{Error, listed},
     state::{ClusterState, Coverage, NO_SIZES, PlacementDetails, Row, sort_rows},
@@ -36,7 +37,7 @@ impl Review {
         let known = &Known { judge: with_goal.as_ref().or(known.judge), ..*known };
         let topics = Topics::named_in(rows, known.current);
         let mut sorted = Cow::Borrowed(rows);
-        let (creations, moves) = if creates || known.has_implied_topics {
+        let (creations, all_moves) = if creates || known.has_implied_topics {
             if !rows.is_sorted_by_key(Row::key) {
                 sort_rows(sorted.to_mut());
             }
@@ -51,9 +52,19 @@ impl Review {
             (Vec::new(), Cow::Borrowed(rows))
         };
 
+        let mut rows = Cow::Borrowed(rows);
+        let mut moves = Cow::Borrowed(&*all_moves);
+        if purpose == Purpose::Project && !has_conflicting_rules(&rows, known) {
+            rows = Cow::Owned(without_routine_moves(&rows, &topics, known));
+            // The moves are among the rows, so a second pass is rarely needed.
+            let candidates = if rows.is_empty() { &[] } else { &*all_moves };
+            moves = Cow::Owned(without_routine_moves(candidates, &topics, known));
+        }
+        let rows = &*rows;
+
         let ids = details.cluster_id.as_deref().zip(known.details.and_then(|it| it.cluster_id.as_deref()));
         review.findings.extend(ids.and_then(|(expected, actual)| other_cluster("plan", expected, actual)));
-        review.findings.extend(stale_moves(&moves, &topics, details));
+        review.findings.extend(stale_moves(&all_moves, &topics, details));
         review.check_inputs(known, creations.is_empty() || !moves.is_empty());
         check_racks(rows, &topics, known, &details.goal, &mut review)?;
         review.check_moves(&moves, &topics, known)?;
@@ -63,7 +74,7 @@ impl Review {
         if let Some(judge) = known.judge {
             review.findings.extend(new_weak_spots(rows, &topics, judge, !creations.is_empty())?);
         }
-        let ledger = review.check_disks(&creations, &moves, &topics, known, details, disks);
+        let ledger = review.check_disks(&creations, &all_moves, &topics, known, details, disks);
         excuse_skews(&moves, known, &ledger, &mut review.findings)?;
         review.findings.extend(refilled(&moves, &topics, known, &details.goal));
         review.findings.extend(emptied_in_service(&moves, &topics, known, &details.goal)?);
@@ -183,17 +194,23 @@ impl Review {
         self.findings.extend(full_disks(&receivers, &ledger, details.max_disk_percent));
 
         let (mut frees, mut without_size) = (Vec::new(), Vec::new());
-        for row in moves.iter().filter(|_| checks_moves) {
-            let Some((topic, now)) = located(topics, row) else { continue };
-            let transfer = Transfer::new(sizes, topic, now, row.replicas);
-            receivers.extend(&transfer.adds);
-            if !transfer.adds.is_empty() && transfer.size.is_none() {
-                without_size.push(topic);
-            }
-            if !is_ordered {
-                ledger.start(&transfer);
-                ledger.directories.reassign(sizes.of(topic), now, row.replicas, row.log_dirs);
-                frees.extend(transfer.frees);
+        for rows in moves.chunk_by(|left, right| left.topic == right.topic).take_while(|_| checks_moves) {
+            let Some(topic) = rows.first().and_then(|row| topics.get(row.topic)) else { continue };
+            let sizes = sizes.of(topic);
+            for row in rows {
+                let Some(now) = place_of(topic, row.partition).and_then(|at| topic.partitions.get(at)) else {
+                    continue;
+                };
+                let transfer = Transfer::within(sizes, now, row.replicas);
+                receivers.extend(&transfer.adds);
+                if !transfer.adds.is_empty() && transfer.size.is_none() {
+                    without_size.push(topic);
+                }
+                if !is_ordered {
+                    ledger.start(&transfer);
+                    ledger.directories.reassign(sizes, now, row.replicas, row.log_dirs);
+                    frees.extend(transfer.frees);
+                }
             }
         }
         ledger.finish(&frees);

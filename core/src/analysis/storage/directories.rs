@@ -178,6 +178,9 @@ impl Directories {
         target: &[BrokerId],
         paths: Option<&[String]>,
     ) {
+        if self.0.is_empty() {
+            return;
+        }
         let removed = now.replicas.iter().filter(|id| !target.contains(id));
         for (at, id) in target.iter().chain(removed).enumerate() {
             let Some(broker) = self.0.get_mut(id) else { continue };

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::{
     capacity::{DiskLimits, Volumes, broker_volumes},
     directories::{Directories, Usage},
+    sizes::TopicSizes,
 };
 use crate::{
     analysis::{Finding, FindingCode, NotChecked, Severity, Share, fair_share::Holding, size_text},
@@ -52,7 +53,12 @@ pub(crate) struct Transfer {
 
 impl Transfer {
     pub(crate) fn new(sizes: &Sizes, topic: &TopicState, now: &PartitionState, target: &[BrokerId]) -> Self {
-        let sizes = sizes.of(topic);
+        Self::within(sizes.of(topic), now, target)
+    }
+
+    /// Like [`new`](Self::new), with the sizes of the partition's topic.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn within(sizes: TopicSizes<'_>, now: &PartitionState, target: &[BrokerId]) -> Self {
         // The ledger has reserved the backlog too.
         let held = |id| (id, sizes.replica(now, id).unwrap_or(0).saturating_add(sizes.backlog(now, id)));
         let frees = missing(&now.replicas, target).into_iter().map(held).filter(|(_, bytes)| *bytes > 0);
@@ -168,6 +174,7 @@ impl Ledger {
     }
 
     /// Reserves the space of a transfer's new replicas.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn start(&mut self, transfer: &Transfer) {
         for id in &transfer.adds {
             let account = self.accounts.get_mut(id);
@@ -210,6 +217,7 @@ impl Ledger {
     }
 
     /// Releases the space of a transfer's old replicas.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn finish(&mut self, frees: &[(BrokerId, u64)]) {
         for (id, size) in frees {
             if let Some(account) = self.accounts.get_mut(id) {

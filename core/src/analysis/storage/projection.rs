@@ -8,20 +8,82 @@ use alloc::{
 
 use super::capacity::is_one_volume;
 use crate::{
-    analysis::{located, topics_of},
+    analysis::{place_of, topics_of},
     cluster::BrokerId,
     sorting::CollectByInsertion as _,
-    state::{ClusterState, DiskCapacity, Log, PlacementDetails, Plan, Sizes},
+    state::{ClusterState, DiskCapacity, Log, PlacementDetails, Plan, PlanEntry, Sizes},
 };
 
-/// A partition of the plan.
-struct Target<'a> {
-    replicas: &'a [BrokerId],
-    /// The replicas that copy nothing, and so keep their size.
-    in_sync: &'a [BrokerId],
-    /// The replicas that have no log yet.
-    new: Vec<BrokerId>,
-    size: Option<i64>,
+/// Creates the logs of the partitions that a plan changes.
+struct Projector<'a> {
+    sizes: &'a Sizes,
+    usable_dirs: BTreeMap<BrokerId, Vec<u32>>,
+    /// The number of logs in each directory. Kafka chooses directories before it deletes the old replicas.
+    counts: Vec<u64>,
+    /// The number of logs before the plan, and of those that it has added so far.
+    existing: usize,
+    added: usize,
+}
+
+impl<'a> Projector<'a> {
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn new(sizes: &'a Sizes) -> Self {
+        let mut counts = vec![0; sizes.dirs.len()];
+        for (_, logs) in sizes.topics() {
+            for log in logs {
+                if let Some(count) = counts.get_mut(log.dir as usize) {
+                    *count += 1;
+                }
+            }
+        }
+        Self { sizes, usable_dirs: usable_dirs(sizes), counts, existing: sizes.count(), added: 0 }
+    }
+
+    /// Appends the logs of a partition after the plan, sorted by broker. The replicas `in_sync` copy nothing, and so
+    /// keep their size.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn append(
+        &mut self,
+        logs: &mut Vec<Log>,
+        entry: &PlanEntry,
+        old: &[Log],
+        in_sync: &[BrokerId],
+        size: Option<i64>,
+    ) {
+        let sizes = self.sizes;
+        let start = logs.len();
+        for mut log in old.iter().copied() {
+            let broker = sizes.broker_of(&log);
+            if !entry.replicas.contains(&broker) {
+                continue;
+            }
+            if let Some(size) = size
+                && (log.is_future || !in_sync.contains(&broker))
+            {
+                log.size = size;
+                log.offset_lag = 0;
+            }
+            logs.push(log);
+        }
+        let Some(size) = size else { return };
+        for broker in &entry.replicas {
+            if old.iter().any(|log| sizes.broker_of(log) == *broker) {
+                continue;
+            }
+            let Some(log) = self.new_log(*broker, entry.partition, size) else { continue };
+            let before = logs.iter().skip(start).filter(|other| sizes.broker_of(other) <= *broker).count();
+            logs.insert(start + before, log);
+        }
+    }
+
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn new_log(&mut self, broker: BrokerId, partition: i32, size: i64) -> Option<Log> {
+        let dir = *self.usable_dirs.get(&broker)?.iter().min_by_key(|dir| self.counts.get(**dir as usize))?;
+        *self.counts.get_mut(dir as usize)? += 1;
+        let position = u32::try_from(self.existing + self.added).ok()?;
+        self.added += 1;
+        Some(Log::new(partition, dir, size, 0, false).at(position))
+    }
 }
 
 /// Returns the sizes after a plan, and updates the free space in `capacities`.
@@ -37,52 +99,34 @@ pub(crate) fn sizes_after(
     capacities: &mut [DiskCapacity],
 ) -> Sizes {
     let topics = topics_of(current);
-    let mut targets: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
-    for row in plan.rows() {
-        let found = located(&topics, &row);
-        let size = match found {
-            Some((topic, now)) => sizes.of(topic).partition(now),
-            None if details.is_creation => details.of(row.topic).partition_bytes.or(Some(0)),
-            None => continue,
-        };
-        let size = size.and_then(|size| i64::try_from(size).ok());
-        let in_sync = found.and_then(|(_, now)| now.isr.as_deref()).unwrap_or_default();
-        targets.entry(row.topic).or_default().insert(
-            row.partition,
-            Target { replicas: row.replicas, in_sync, new: row.replicas.to_vec(), size },
-        );
-    }
-    let mut builder = sizes.without_logs();
-    let mut counts = vec![0_u64; sizes.dirs.len()];
-    for (topic, log) in sizes.in_input_order() {
-        let mut log = *log;
-        // Kafka chooses directories before it deletes the old replicas.
-        counts.get_mut(log.dir as usize).into_iter().for_each(|count| *count += 1);
-        if let Some(Target { replicas, in_sync, new, size }) =
-            targets.get_mut(topic).and_then(|rows| rows.get_mut(&log.partition))
-        {
-            if !replicas.contains(&sizes.broker_of(&log)) {
-                continue;
-            }
-            new.retain(|broker| *broker != sizes.broker_of(&log));
-            if let Some(size) = size.filter(|_| log.is_future || !in_sync.contains(&sizes.broker_of(&log))) {
-                (log.size, log.offset_lag) = (size, 0);
-            }
+    let mut projector = Projector::new(sizes);
+    let mut changed = Vec::new();
+    for (name, entries) in plan.by_topic() {
+        let topic = topics.get(name);
+        let measured = topic.map(|topic| sizes.of(topic));
+        let mut rest = measured.map_or_else(|| sizes.logs_of(name), |measured| measured.logs);
+        let mut logs = Vec::with_capacity(rest.len());
+        for entry in entries {
+            let now = topic.and_then(|topic| topic.partitions.get(place_of(topic, entry.partition)?));
+            let size = match measured.zip(now) {
+                Some((measured, now)) => measured.partition(now),
+                None if details.is_creation => details.of(name).partition_bytes.or(Some(0)),
+                None => continue,
+            };
+            let in_sync = now.and_then(|now| now.isr.as_deref()).unwrap_or_default();
+            let (unchanged, later) =
+                rest.split_at(rest.iter().take_while(|log| log.partition < entry.partition).count());
+            let (old, later) =
+                later.split_at(later.iter().take_while(|log| log.partition == entry.partition).count());
+            logs.extend_from_slice(unchanged);
+            projector.append(&mut logs, entry, old, in_sync, size.and_then(|size| i64::try_from(size).ok()));
+            rest = later;
         }
-        builder.add_log(topic, log);
+        logs.extend_from_slice(rest);
+        logs.shrink_to_fit();
+        changed.push((name.into(), logs));
     }
-    let dirs = usable_dirs(sizes);
-    let planned = targets.iter().flat_map(|(topic, rows)| rows.iter().map(move |row| (topic, row)));
-    for (topic, (&partition, Target { new, size, .. })) in planned {
-        for broker in new {
-            let emptiest =
-                dirs.get(broker).into_iter().flatten().min_by_key(|dir| counts.get(**dir as usize));
-            let (Some(&dir), Some(size)) = (emptiest, *size) else { continue };
-            counts.get_mut(dir as usize).into_iter().for_each(|count| *count += 1);
-            builder.add_log(topic, Log::new(partition, dir, size, 0, false));
-        }
-    }
-    let after = builder.finish();
+    let after = sizes.with_logs(changed, projector.added);
     update_free_space(capacities, sizes, &after);
     after
 }

@@ -2,7 +2,7 @@
 
 use alloc::{
     borrow::Cow,
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     string::{String, ToString as _},
     sync::Arc,
     vec,
@@ -12,7 +12,8 @@ use alloc::{
 use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
     analysis::{
-        FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, implied_goal, located, sizes_after,
+        FindingCode, Ledger, Proposal, Purpose, Severity, default_min_isr, implied_goal, place_of,
+        sizes_after, topics_of,
     },
     api::request::{
         inputs::{details_of_input, plan_or_nothing},
@@ -63,9 +64,9 @@ impl ClusterModel<'_> {
     pub fn after_with(&self, plan: &Plan, placed: &PlacementDetails) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
         let change = plan.rows();
-        let checked = self
-            .review(Proposal { creates: true, ..Proposal::new(&change, placed) }, None)
-            .unwrap_or_default();
+        let proposal =
+            Proposal { creates: true, purpose: Purpose::Project, ..Proposal::new(&change, placed) };
+        let checked = self.review(proposal, None).unwrap_or_default();
         let mut errors = checked.findings.iter().filter(|finding| finding.severity == Severity::Error);
         let mut plan = Cow::Borrowed(plan);
         // The topics that Kafka refuses to create or grow stay as they are.
@@ -74,16 +75,8 @@ impl ClusterModel<'_> {
         if !refused.is_empty() {
             plan.to_mut().entries.retain(|entry| !refused.contains(&entry.topic));
         }
-        let (rows, mut model) = (plan.rows(), self.projected(&plan, placed));
-        // New partitions can leave too few measured, which changes the unit of the totals.
-        if let Some(totals) = self.cache.totals.get().filter(|_| self.write_rates().is_none()) {
-            let mut totals = totals.clone();
-            for name in rows.iter().map(|row| row.topic).collect::<BTreeSet<_>>() {
-                totals.add_topic(name, self.topic(name), self.sizes().unwrap_or(&NO_SIZES), -1);
-                totals.add_topic(name, model.topic(name), model.sizes().unwrap_or(&NO_SIZES), 1);
-            }
-            model.cache = Arc::new(totals.into());
-        }
+        let mut model = self.projected(&plan, placed);
+        self.carry_totals(&plan, &mut model);
         // Reports on the result show conflicting, ignored and broken rules themselves.
         if let Some(error) =
             errors.find(|it| !matches!(it.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored))
@@ -99,6 +92,23 @@ impl ClusterModel<'_> {
             model.other_notes.push(Note::new(NoteCode::ChangeRejected, message));
         }
         Ok(model)
+    }
+
+    /// Gives the cluster after a plan the updated totals of this one, if that is cheaper than summing them again.
+    fn carry_totals(&self, plan: &Plan, after: &mut ClusterModel<'_>) {
+        // New partitions can leave too few measured, which changes the unit of the totals.
+        let Some(totals) = self.cache.totals.get().filter(|_| self.write_rates().is_none()) else { return };
+        let planned = plan.by_topic();
+        // An update reads each topic of the plan twice.
+        if 2 * planned.len() > after.topics().map_or(0, |state| state.topics.len()) {
+            return;
+        }
+        let mut totals = totals.clone();
+        for name in planned.keys() {
+            totals.add_topic(name, self.topic(name), self.sizes().unwrap_or(&NO_SIZES), -1);
+            totals.add_topic(name, after.topic(name), after.sizes().unwrap_or(&NO_SIZES), 1);
+        }
+        after.cache = Arc::new(totals.into());
     }
 
     /// Like [`after`](Self::after), for a plan as text in any format, as plain data, or in the result of a planner.
@@ -127,15 +137,9 @@ impl ClusterModel<'_> {
         let is_partial = matches!(self.coverage(), Coverage::Unknown | Coverage::Partial);
         let none = ClusterState::default();
         let (current, mut details) = (self.topics().unwrap_or(&none), Snapshot::clone(&self.details));
-        let mut topics = current.after(plan);
-        topics.add_missing(ClusterState::from_plan(plan));
-        let rows = plan.rows();
-        let (named, mut planned) = (Topics::named_in(&rows, self.topics()), BTreeMap::new());
-        for row in &rows {
-            planned.insert(row.key(), located(&named, row).map(|(_, before)| before));
-        }
+        let mut topics = topics_after(current, plan, &stopped);
         let inherited = default_min_isr(self.topics(), self.min_isr).filter(|_| self.min_isr.is_none());
-        for TopicState { name, partitions, configs, partial, .. } in &mut topics.topics {
+        for TopicState { name, configs, partial, .. } in &mut topics.topics {
             // A plan may move only some partitions of a topic that was not listed.
             *partial |= is_partial && !placed.is_creation && self.topic(name).is_none();
             if placed.is_creation && self.topic(name).is_none() {
@@ -145,13 +149,10 @@ impl ClusterModel<'_> {
                 own.sort_unstable();
                 *configs = (!own.is_empty()).then_some(own);
             }
-            for now in partitions {
-                let Some(before) = planned.get(&(name.as_str(), now.partition)) else { continue };
-                carry_health(now, *before, &stopped);
-            }
         }
         let mut model = self.with_topics(Some(Cow::Owned(topics)));
-        let implied = implied_goal(&rows, &named, &self.cluster.marks.retiring, &placed.goal);
+        let implied =
+            implied_goal(&plan.rows(), &topics_of(current), &self.cluster.marks.retiring, &placed.goal);
         let goal = implied.as_ref().unwrap_or(&placed.goal);
         model.cluster.marks = self.cluster.marks.after(goal);
         if let Some(published) = &mut model.published {
@@ -248,7 +249,31 @@ impl ClusterModel<'_> {
     }
 }
 
+/// Returns the topics after a plan, sorted by name. They include the partitions that only the plan names.
+fn topics_after(current: &ClusterState, plan: &Plan, stopped: &[BrokerId]) -> ClusterState {
+    let mut planned = plan.by_topic();
+    let mut state = current.changed_by(&planned, &|before, entry| {
+        let mut after = PartitionState::of_entry(entry);
+        carry_health(&mut after, Some(before), stopped);
+        after
+    });
+    for topic in &mut state.topics {
+        if let Some(entries) = planned.get_mut(topic.name.as_str()) {
+            entries.retain(|entry| place_of(topic, entry.partition).is_none());
+            topic.raise_partition_count();
+        }
+    }
+    let mut added =
+        ClusterState::from_plan(&Plan { entries: planned.into_values().flatten().cloned().collect() });
+    for after in added.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
+        carry_health(after, None, stopped);
+    }
+    state.add_missing(added);
+    state
+}
+
 /// Sets the ISR and the leader of a planned partition from its state before the plan, if it existed.
+#[cfg_attr(hot_paths, optimize(speed))]
 fn carry_health(after: &mut PartitionState, before: Option<&PartitionState>, stopped: &[BrokerId]) {
     let running = missing(&after.replicas, stopped);
     after.isr = match before {
@@ -259,7 +284,8 @@ fn carry_health(after: &mut PartitionState, before: Option<&PartitionState>, sto
         }
         // Before it lowers the replication factor, Kafka waits for all replicas that stay.
         Some(before) if after.replicas.len() >= before.target_count() => {
-            Some(missing(&running, &before.lagging()))
+            let lagging = before.lagging();
+            Some(if lagging.is_empty() { running } else { missing(&running, &lagging) })
         }
         _ => Some(running),
     };

@@ -27,13 +27,23 @@ impl ClusterState {
 
     /// Adds the topics and partitions that are missing, and leaves the others unchanged.
     pub(crate) fn add_missing(&mut self, other: Self) {
+        if other.topics.is_empty() && self.topics.is_sorted_by(|left, right| left.name < right.name) {
+            return;
+        }
         let add = |known: &mut TopicState, other: TopicState| {
             merge_by(&mut known.partitions, other.partitions, |row| row.partition, |_, _| ());
-            if known.partition_count.is_some() {
-                known.partition_count = known.partition_count.max(listed_count(known));
-            }
+            known.raise_partition_count();
         };
         merge_by(&mut self.topics, other.topics, |topic| topic.name.clone(), add);
+    }
+}
+
+impl TopicState {
+    /// Raises a stated partition count until it includes all listed partitions.
+    pub(crate) fn raise_partition_count(&mut self) {
+        if self.partition_count.is_some() {
+            self.partition_count = self.partition_count.max(listed_count(self));
+        }
     }
 }
 
