@@ -12,7 +12,7 @@ use crate::{
         placement_details_from, plan_from, topic_name,
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
-    reassign::rollback,
+    reassign::{current_of, original_replicas},
     sorting::OrderBy as _,
     state::{ClusterState, Details, PlacementDetails, Plan, PlanGoal, Row, Start, Unplaced},
     value::{Decimal, Field, Object, ToJson, Value, quoted},
@@ -165,7 +165,7 @@ impl SavedPlan {
     /// # Errors
     /// Currently never fails. A run rejects the plan if it moves a replica between log directories.
     pub fn new(plan: Plan) -> Result<Self, Error> {
-        let mut targets = Vec::new();
+        let mut targets = Vec::with_capacity(plan.entries.len());
         for entry in plan.entries {
             let log_dirs = entry.log_dirs.filter(|dirs| dirs.iter().any(|dir| dir != "any"));
             let (topic, partition, replicas) = (entry.topic, entry.partition, entry.replicas);
@@ -194,11 +194,10 @@ impl SavedPlan {
         self.reject_directories()?;
         let rows: Vec<Row<'_>> =
             self.partitions.iter().filter(|it| it.from.is_none()).map(Target::row).collect();
-        let before = rollback(current, &Plan::of(&rows))?.plan.entries;
-        let topics = crate::analysis::topics_of(current);
-        for (target, entry) in self.partitions.iter_mut().filter(|it| it.from.is_none()).zip(before) {
-            target.from = Some(entry.replicas);
-            target.topic_id = topics.get(entry.topic.as_str()).and_then(|topic| topic.id.clone());
+        let before = current_of(current, &rows)?;
+        for (target, (topic, now)) in self.partitions.iter_mut().filter(|it| it.from.is_none()).zip(before) {
+            target.from = Some(original_replicas(now));
+            target.topic_id.clone_from(&topic.id);
         }
         self.cluster_id = self.cluster_id.or(cluster_id.map(Into::into));
         Ok(self)

@@ -88,6 +88,7 @@ pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
 pub(crate) use input::PlanInput;
 pub use rollback::{Rollback, rollback};
+pub(crate) use rollback::{current_of, original_replicas};
 pub(crate) use run::{execution_notes, plan};
 pub(crate) use sample::sample;
 pub(crate) use urgency::Urgency;

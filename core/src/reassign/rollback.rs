@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::{
     analysis::{Reassignment, located, topics_of},
+    cluster::BrokerId,
     error::{Error, ErrorCode, listed},
     state::{ClusterState, PartitionState, Plan, PlanEntry, Row, TopicState},
     value::{Note, NoteCode, brief},
@@ -26,7 +27,7 @@ pub struct Rollback {
 ///
 /// # Errors
 /// `UNKNOWN_TOPIC_OR_PARTITION`.
-pub(super) fn current_of<'a>(
+pub(crate) fn current_of<'a>(
     current: &'a ClusterState,
     plan: &[Row<'_>],
 ) -> Result<Vec<(&'a TopicState, &'a PartitionState)>, Error> {
@@ -42,13 +43,20 @@ pub(super) fn current_of<'a>(
     plan.iter().map(found).collect()
 }
 
+/// Returns the replicas of a partition, or those before its reassignment if it has one.
+pub(crate) fn original_replicas(now: &PartitionState) -> Vec<BrokerId> {
+    if now.is_moving() { Reassignment::of(now).cancelled() } else { now.replicas.clone() }
+}
+
 /// A partition as it is; one in reassignment as it was before that.
 pub(super) fn way_back(topic: &TopicState, now: &PartitionState) -> PlanEntry {
-    if !now.is_moving() {
-        return now.planned(&topic.name);
+    let log_dirs = if now.is_moving() { None } else { now.log_dirs.clone() };
+    PlanEntry {
+        topic: topic.name.clone(),
+        partition: now.partition,
+        replicas: original_replicas(now),
+        log_dirs,
     }
-    let replicas = Reassignment::of(now).cancelled();
-    PlanEntry { topic: topic.name.clone(), partition: now.partition, replicas, log_dirs: None }
 }
 
 /// Returns the rollback of a plan. Partitions being reassigned revert to their original replicas.
