@@ -29,6 +29,10 @@ pub(crate) fn value_of(object: &Bound<'_, PyAny>) -> PyResult<Value> {
     Converter { budget, yielder, unknown, classes: HashMap::new() }.value(object, 0)
 }
 
+/// The fields of a planner's result that the core never reads. They are several times as large as the plan, so they
+/// become null. `js/arguments.js` has the same list.
+const UNREAD: [&str; 5] = ["rollback", "moves", "findings", "causes", "overview"];
+
 /// From how many bytes on a text is copied without the interpreter's lock.
 const LONG: usize = 1 << 16;
 
@@ -206,7 +210,13 @@ impl<'py> Converter<'py> {
         depth: u32,
     ) -> PyResult<Value> {
         let mut entries = Vec::with_capacity(fields.len());
+        let has_field = |key: &str| fields.iter().any(|field| field.key == key);
+        let is_planned = depth <= 1 && has_field("plan") && has_field("rollback") && has_field("moves");
         for FieldOf { name, key, unread } in fields {
+            if is_planned && UNREAD.contains(&key.as_str()) {
+                entries.push((key.clone(), Value::Null));
+                continue;
+            }
             let value = match unread {
                 Some(unread) => unread.call1((object,))?,
                 None => object.getattr(name)?,

@@ -24,7 +24,34 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
  */
 export function argumentsText(values, isForWorker = false) {
   const writer = new Writer(TEXT, isForWorker);
-  return [`[${values.map((value) => writer.value(value, 0)).join()}]`, writer.texts];
+  return [`[${values.map((value) => writer.value(withoutUnreadParts(value), 0)).join()}]`, writer.texts];
+}
+
+/**
+ * The fields of a planner's result that core never reads. They are several times as large as the plan, so they become
+ * null. Python's `convert.rs` has the same list.
+ */
+const UNREAD = ["rollback", "moves", "findings", "causes", "overview"];
+
+const isLiteral = (value) =>
+  typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+
+/** Returns a property without running a getter. */
+const stored = (object, key) => (isLiteral(object) ? Object.getOwnPropertyDescriptor(object, key)?.value : undefined);
+
+/** With these fields, core takes an object for a result whatever the others hold. */
+const isPlanned = (value) =>
+  stored(value, "rollback") !== undefined &&
+  Array.isArray(stored(value, "brokers")) &&
+  Array.isArray(stored(stored(value, "plan"), "partitions"));
+
+/** Trims an argument that is a planner's result, or a request that has one as its plan. */
+function withoutUnreadParts(argument) {
+  if (isPlanned(argument)) {
+    const unread = UNREAD.filter((key) => stored(argument, key) !== undefined);
+    return { ...argument, ...Object.fromEntries(unread.map((key) => [key, null])) };
+  }
+  return isPlanned(stored(argument, "plan")) ? { ...argument, plan: withoutUnreadParts(argument.plan) } : argument;
 }
 
 /** Returns a copy that consists of Maps, arrays and JSON primitives, and so runs no code when it is read. */

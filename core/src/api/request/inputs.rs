@@ -5,6 +5,7 @@
 use alloc::{borrow::Cow, string::String, vec::Vec};
 use core::num::NonZeroU64;
 
+use super::written_plan::written_plan;
 use crate::{
     analysis::KafkaVersion,
     cluster::BrokerId,
@@ -110,7 +111,11 @@ pub(crate) fn assignment_from(
         let part = part_of_result(field, "an assignment", parts).unwrap_or(*field);
         if part.value().at("partitions").is_some_and(|rows| !rows.is_null()) {
             let mut facts = ClusterFacts::default();
-            return Ok((StateOrPlan::Plan(plan_from(&part, facts.notes.of(Part::Topics))?), facts));
+            let plan = match written_plan(part.value()) {
+                Some(plan) => plan,
+                None => plan_from(&part, facts.notes.of(Part::Topics))?,
+            };
+            return Ok((StateOrPlan::Plan(plan), facts));
         }
         hints.part = Some(Part::Topics);
     }

@@ -9,3 +9,4 @@ pub(super) mod parts;
 pub(super) mod place;
 pub(super) mod result_texts;
 pub(super) mod what_if;
+mod written_plan;

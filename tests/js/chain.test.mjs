@@ -1,0 +1,48 @@
+// A planner's result goes back into a call without the parts that core never reads.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { packageFile } from "./data.mjs";
+import { largeCluster } from "./large-cluster.mjs";
+
+const { load, place } = await import(packageFile("podstripe/node.js"));
+const { argumentsText } = await import(packageFile("podstripe/arguments.js"));
+const cluster = load(largeCluster(place, { brokers: 9, topics: 12 }));
+
+function chain(on, plan) {
+  const after = on.after(plan);
+  return [after.toJson(), after.notes, on.savePlan(plan), on.rollback(plan), on.validate(plan)];
+}
+
+test("the moves and the rollback are not written, and the result is not changed", () => {
+  const planned = cluster.drain([1]);
+  const copy = structuredClone(planned);
+  const unread = { rollback: null, moves: null, findings: null, causes: null, overview: null };
+  assert.deepEqual(JSON.parse(argumentsText([planned, { plan: planned, half: "current" }])[0]), [
+    { ...copy, ...unread },
+    { plan: { ...copy, ...unread }, half: "current" },
+  ]);
+  assert.deepEqual(structuredClone(planned), copy);
+});
+
+test("a result is read like its text, also when it is edited or passed to another cluster", () => {
+  const planned = cluster.drain([1]);
+  const other = load(cluster, { retiring: [4] });
+  const edits = [
+    () => {},
+    () => planned.plan.partitions.pop(),
+    () => (planned.plan.partitions[0].replicas[0] = 99),
+    () => (planned.plan = planned.rollback),
+    () => delete planned.goal,
+  ];
+  const seen = new Set();
+  for (const edit of edits) {
+    edit();
+    for (const on of [cluster, other]) {
+      const outcome = chain(on, planned);
+      assert.deepEqual(outcome, chain(on, JSON.stringify(planned)));
+      seen.add(JSON.stringify(outcome));
+    }
+  }
+  assert.equal(seen.size, 2 * edits.length);
+});
