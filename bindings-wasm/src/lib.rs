@@ -11,6 +11,8 @@
 
 #![cfg_attr(all(hot_paths, feature = "create"), feature(optimize_attribute))]
 
+#[cfg(all(feature = "create", target_family = "wasm"))]
+mod allocator;
 #[cfg(feature = "create")]
 mod engine;
 #[cfg(feature = "place")]
@@ -31,11 +33,6 @@ use podstripe::{
     limits::MAX_UTF16_TEXT,
     value::{ToJson, Value},
 };
-// The larger variant grows lists in place, and joins adjacent pages.
-#[cfg(feature = "create")]
-use rlsf::GlobalTlsf;
-#[cfg(not(feature = "create"))]
-use rlsf::SmallGlobalTlsf as GlobalTlsf;
 use wasm_bindgen::prelude::*;
 
 #[cfg(feature = "create")]
@@ -43,8 +40,14 @@ use engine::call as call_by_name;
 #[cfg(not(feature = "create"))]
 use subset::call as call_by_name;
 
+#[cfg(all(feature = "create", target_family = "wasm"))]
 #[global_allocator]
-static ALLOCATOR: GlobalTlsf = GlobalTlsf::new();
+static ALLOCATOR: allocator::Allocator = allocator::Allocator::new();
+
+// The small modules keep nothing between calls, and do without growing lists in place.
+#[cfg(not(feature = "create"))]
+#[global_allocator]
+static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
 
 /// Calls a function of the core by its name, with a JSON list of arguments and the long texts among them.
 ///
