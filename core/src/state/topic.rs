@@ -303,7 +303,6 @@ impl TopicState {
 
 impl PartitionState {
     /// Returns the partition of a plan, whose leader and ISR are unknown.
-    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn of_entry(entry: &PlanEntry) -> Self {
         Self {
             partition: entry.partition,
