@@ -295,7 +295,7 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: moves bench bench-placement bench-wasm bench-memory bench-cli bench-advice bench-creating bench-live bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-placement bench-wasm bench-memory bench-cli bench-advice bench-chain bench-creating bench-live bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
 bench: bench-placement
 	cargo bench -p podstripe
@@ -328,6 +328,9 @@ bench-cli: python python-release js-release
 # OLDER is a folder with another build of the Python package to compare with.
 bench-advice: python python-release
 	$(WITH_RELEASE) $(BIN)/python tests/bench/advice.py $(OLDER)
+
+bench-chain: python python-release $(BUILT)/wasm-release
+	$(WITH_RELEASE) $(BIN)/python tests/bench/chain.py target/large $(ROUNDS)
 
 bench-creating: python python-release
 	mkdir -p target/large
