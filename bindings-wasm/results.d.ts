@@ -1064,7 +1064,7 @@ export interface Overview {
   lines: OverviewLine[];
   /** The skipped checks that no line mentions. */
   notChecked: NotChecked[];
-  /** All of the above as plain text, with one line for each cause of findings. */
+  /** All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB. */
   text: string;
 }
 /** One figure of an overview. */
@@ -1339,30 +1339,6 @@ export interface Remedy {
   internalTopics?: boolean;
   /** Whether `rebalance` stops once the bytes are even. `null` uses the call's default. */
   bytesOnly?: boolean;
-}
-/** A result in a few lines for people, as the command shows it. The wording may change in any release. */
-export interface Overview {
-  /** The answer in one line. */
-  headline: string;
-  /** The main figures. */
-  lines: OverviewLine[];
-  /** The skipped checks that no line mentions. */
-  notChecked: NotChecked[];
-  /** All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB. */
-  text: string;
-}
-/** One figure of an overview. */
-export interface OverviewLine {
-  /** What the line is about, such as `fullest disk`. */
-  label: string;
-  /** The figure, in words. */
-  text: string;
-  /** How much attention the figure needs, or `null` if it needs none. */
-  severity?: "info" | "warning" | "error";
-  /** The exact value of the rounded size that ends the text, or `null` if it ends otherwise. */
-  bytes?: string;
-  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
-  bytesNumber?: SafeInteger;
 }
 /** A plan with the fewest moves. */
 export interface Reassigned {

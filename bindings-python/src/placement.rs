@@ -316,7 +316,7 @@ impl Placement {
     }
 
     fn __repr__<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
-        this.py().import("podstripe._display")?.getattr("placement_repr")?.call1((this,))
+        this.py().import("podstripe._display.text")?.getattr("placement_repr")?.call1((this,))
     }
 
     fn __str__<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
@@ -326,7 +326,7 @@ impl Placement {
     /// Returns what a notebook shows.
     #[pyo3(name = "_repr_html_")]
     fn html<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
-        this.py().import("podstripe._display")?.getattr("placement_html")?.call1((this,))
+        this.py().import("podstripe._display.html")?.getattr("placement_page")?.call1((this,))
     }
 }
 
@@ -501,6 +501,6 @@ impl TopicPlacement {
     /// Returns the tables that a notebook shows.
     #[pyo3(name = "_repr_html_")]
     fn html<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
-        this.py().import("podstripe._display")?.getattr("topic_html")?.call1((this,))
+        this.py().import("podstripe._display.html")?.getattr("topic_page")?.call1((this,))
     }
 }

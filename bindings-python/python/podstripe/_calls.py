@@ -130,7 +130,9 @@ def load(
     >>> cluster = load(brokers, topics, pods={"stable": [1], "canary": [2]}, canary={"pod": "canary", "interval": 2})
     >>> plan = cluster.isolate()
     >>> plan.moves
-    (PartitionMove(topic='t', partition=0, before=(2,), after=(1,), added=(1,), removed=(2,), bytes=None),)
+    moves: 1 row
+    topic  partition  before  after  added  removed  bytes
+    t              0  2       1      1      2         None
     >>> cluster.after(plan).blast_radius(pod="canary").radius.hosted
     Share(part=1, whole=2, percent='50')
     """
@@ -907,8 +909,8 @@ def elect(
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2], "leader": 2}]}]
-    >>> elect(current).partitions
-    (Elected(topic='t', partition=0),)
+    >>> list(elect(current).partitions)
+    [Elected(topic='t', partition=0)]
     """
     result: Election = call("elect", locals())
     return result

@@ -3,8 +3,3 @@
 `text` and `html` write the displays, and `preview` chooses the rows and columns that they show of a table. The
 pictures are `broker_chart` and `diagram`. The latter draws with `grid`, as the command's `--plot` does.
 """
-
-from .html import placement_page as placement_html, topic_page as topic_html
-from .text import placement_repr
-
-__all__ = ["placement_html", "placement_repr", "topic_html"]

@@ -3,9 +3,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
-from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall
+from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall, _Text
 from .._pickles import with_added_fields
 from .._types import UNKNOWN, Rule, Unknown
 from .enums import (
@@ -24,8 +24,8 @@ from .enums import (
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Exposure:
+@dataclass(frozen=True, repr=False, slots=True)
+class Exposure(Record):
     """A topic's exposure to a pod."""
 
     pod: str
@@ -43,8 +43,8 @@ class Exposure:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PlacementWarning:
+@dataclass(frozen=True, repr=False, slots=True)
+class PlacementWarning(Record):
     """A warning about a placement."""
 
     code: WarningCode
@@ -61,8 +61,8 @@ class PlacementWarning:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BrokerLoad:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokerLoad(Record):
     """The load on one broker."""
 
     broker: int
@@ -81,8 +81,8 @@ class BrokerLoad:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BrokerDisk:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokerDisk(Record):
     """The data and disk use of one broker, before and after a plan."""
 
     broker: int
@@ -109,8 +109,8 @@ class BrokerDisk:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class PlacementBalance:
+@dataclass(frozen=True, repr=False, slots=True)
+class PlacementBalance(Record):
     """The load of the whole cluster before and after a balanced placement, which is not the one that Kafka would
     choose."""
 
@@ -125,8 +125,8 @@ class PlacementBalance:
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class ExistingTopic:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExistingTopic(Record):
     """A topic of a topics file that the cluster already has."""
 
     name: str
@@ -137,12 +137,13 @@ class ExistingTopic:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicDifference:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicDifference(Record):
     """A setting in which a topic differs from its file."""
 
     name: str
-    """`"partitions"`, `"replicationFactor"`, or the name of a config."""
+    """`"partitions"`, `"replicationFactor"`, `"replicaAssignment"`, or the name of a config. Replica lists are written
+    as in `1:2,2:3`, for the partitions that both sides have."""
     current: str
     """The value in the cluster."""
     desired: str
@@ -151,8 +152,8 @@ class TopicDifference:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Note:
+@dataclass(frozen=True, repr=False, slots=True)
+class Note(Record):
     """A note about an input, such as skipped lines or missing information."""
 
     code: NoteCode
@@ -163,8 +164,8 @@ class Note:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class Settings:
+@dataclass(frozen=True, repr=False, slots=True)
+class Settings(Record):
     """The rules and settings that a cluster was loaded with."""
 
     rules: Rows[Rule]
@@ -183,8 +184,8 @@ class Settings:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class Published:
+@dataclass(frozen=True, repr=False, slots=True)
+class Published(Record):
     """The pods and rules that a cluster itself declares."""
 
     source: RuleSource
@@ -203,14 +204,14 @@ class Published:
     """Why the rules are unknown, or `None` if they are known."""
     demoted: tuple[int, ...] = ()
     """The brokers that the rule topic records as demoted."""
-    suspects: Rows[Suspect] = ()
+    suspects: Rows[Suspect] = NO_ROWS
     """The brokers that a held or failed deployment keeps from leading, by id."""
 
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Suspect:
+@dataclass(frozen=True, repr=False, slots=True)
+class Suspect(Record):
     """A broker that a held or failed deployment keeps from leading."""
 
     broker: int
@@ -224,8 +225,8 @@ class Suspect:
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicState:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicState(Record):
     """The current state of a topic."""
 
     name: str
@@ -248,8 +249,8 @@ class TopicState:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PartitionState:
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionState(Record):
     """The current state of a partition."""
 
     partition: int
@@ -276,8 +277,8 @@ class PartitionState:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class Plan(_PlanExports):
+@dataclass(frozen=True, repr=False, slots=True)
+class Plan(_PlanExports, Record):
     """A reassignment plan in the format of `kafka-reassign-partitions`."""
 
     partitions: Rows[PlanPartition]
@@ -288,8 +289,8 @@ class Plan(_PlanExports):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PlanPartition:
+@dataclass(frozen=True, repr=False, slots=True)
+class PlanPartition(Record):
     """One partition of a plan."""
 
     topic: str
@@ -304,8 +305,8 @@ class PlanPartition:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Finding:
+@dataclass(frozen=True, repr=False, slots=True)
+class Finding(Record):
     """A problem or observation reported by a check."""
 
     code: FindingCode
@@ -326,8 +327,8 @@ class Finding:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Cause:
+@dataclass(frozen=True, repr=False, slots=True)
+class Cause(Record):
     """A common cause of findings."""
 
     code: FindingCode
@@ -355,8 +356,8 @@ class Cause:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class NotChecked:
+@dataclass(frozen=True, repr=False, slots=True)
+class NotChecked(Record):
     """A check that was skipped because of missing input."""
 
     what: str
@@ -367,8 +368,8 @@ class NotChecked:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class Overview:
+@dataclass(frozen=True, repr=False, slots=True)
+class Overview(_Text, Record):
     """A result in a few lines for people, as the command shows it. The wording may change in any release."""
 
     headline: str
@@ -382,8 +383,8 @@ class Overview:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Remedy(_SnakeCaseCall):
+@dataclass(frozen=True, repr=False, slots=True)
+class Remedy(_SnakeCaseCall, Record):
     """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
 
     call: RemedyCall
@@ -402,8 +403,8 @@ class Remedy(_SnakeCaseCall):
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class OverviewLine:
+@dataclass(frozen=True, repr=False, slots=True)
+class OverviewLine(Record):
     """One figure of an overview."""
 
     label: str
@@ -417,8 +418,8 @@ class OverviewLine:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class DiffSummary:
+@dataclass(frozen=True, repr=False, slots=True)
+class DiffSummary(Record):
     """Change counts across all partitions."""
 
     partitions: int
@@ -449,8 +450,8 @@ class DiffSummary:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BrokerChange:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokerChange(Record):
     """The load on a broker before and after a change."""
 
     broker: int
@@ -466,8 +467,8 @@ class BrokerChange:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Share(_Fraction):
+@dataclass(frozen=True, repr=False, slots=True)
+class Share(_Fraction, Record):
     """A part of a whole."""
 
     part: int
@@ -481,8 +482,8 @@ class Share(_Fraction):
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class WhatIf:
+@dataclass(frozen=True, repr=False, slots=True)
+class WhatIf(Record):
     """One choice of interval and pod size."""
 
     interval: int
@@ -505,8 +506,8 @@ class WhatIf:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PodDisk:
+@dataclass(frozen=True, repr=False, slots=True)
+class PodDisk(Record):
     """The data that a pod holds once every partition follows the rules."""
 
     pod: str | None
@@ -526,8 +527,8 @@ class PodDisk:
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class RolloutStep:
+@dataclass(frozen=True, repr=False, slots=True)
+class RolloutStep(Record):
     """Brokers that can be restarted together."""
 
     pod: str | None
@@ -557,8 +558,8 @@ class RolloutStep:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PartitionAt:
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionAt(Record):
     """A partition."""
 
     topic: str
@@ -569,8 +570,8 @@ class PartitionAt:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BlockedCreation:
+@dataclass(frozen=True, repr=False, slots=True)
+class BlockedCreation(Record):
     """Partitions that cannot be created while the brokers of a step shut down."""
 
     pod: str | None
@@ -583,8 +584,8 @@ class BlockedCreation:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class BrokerTime:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokerTime(Record):
     """The minimum time that a broker spends sending or receiving."""
 
     broker: int
@@ -597,8 +598,8 @@ class BrokerTime:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class ClusterAction:
+@dataclass(frozen=True, repr=False, slots=True)
+class ClusterAction(Record):
     """A change to the cluster, or a command to start."""
 
     kind: ActionKind
@@ -613,7 +614,7 @@ class ClusterAction:
     """The partition id."""
     replicas: tuple[int, ...] = ()
     """The target replicas, preferred leader first."""
-    assignment: Rows[tuple[int, ...]] = ()
+    assignment: Rows[tuple[int, ...]] = NO_ROWS
     """The replicas of each new partition."""
     name: str | None = None
     """The name of the config."""
@@ -626,8 +627,8 @@ class ClusterAction:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class RuleRecord:
+@dataclass(frozen=True, repr=False, slots=True)
+class RuleRecord(Record):
     """A record to write to the rule topic."""
 
     key: str
@@ -638,8 +639,8 @@ class RuleRecord:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class InspectionWork:
+@dataclass(frozen=True, repr=False, slots=True)
+class InspectionWork(Record):
     """One round of requests. A driver may skip it while the previous round is running."""
 
     configs: tuple[int, ...]
@@ -655,8 +656,8 @@ class InspectionWork:
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicToInspect:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicToInspect(Record):
     """The partitions of a topic whose replicas a driver must read."""
 
     topic: str
@@ -667,8 +668,8 @@ class TopicToInspect:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PartitionToInspect:
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionToInspect(Record):
     """A partition whose replicas a driver must read."""
 
     partition: int
@@ -684,8 +685,8 @@ class PartitionToInspect:
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class ProbeWork:
+@dataclass(frozen=True, repr=False, slots=True)
+class ProbeWork(Record):
     """What a driver must do to collect samples."""
 
     topic: str
@@ -698,7 +699,7 @@ class ProbeWork:
     """The brokers to probe, sorted by id."""
     history_seconds: int
     """How long samples are needed."""
-    features: Rows[FeatureTarget] = ()
+    features: Rows[FeatureTarget] = NO_ROWS
     """The features to test on each broker, if the driver tests any."""
 
 
@@ -724,8 +725,8 @@ class ProbeVerdict(Answer):
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class TrafficWork:
+@dataclass(frozen=True, repr=False, slots=True)
+class TrafficWork(Record):
     """The offsets that a driver must read."""
 
     topics: Rows[WatchedTopic]
@@ -738,8 +739,8 @@ class TrafficWork:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class BrokerComparison:
+@dataclass(frozen=True, repr=False, slots=True)
+class BrokerComparison(Record):
     """The changes in the brokers since their restart."""
 
     compared: tuple[int, ...]
@@ -758,8 +759,8 @@ class BrokerComparison:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ProbeTarget:
+@dataclass(frozen=True, repr=False, slots=True)
+class ProbeTarget(Record):
     """A broker and its partition of the probe's topic."""
 
     broker: int
@@ -772,8 +773,8 @@ class ProbeTarget:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class FeatureTarget:
+@dataclass(frozen=True, repr=False, slots=True)
+class FeatureTarget(Record):
     """A broker to test with every codec and a large record, and with the ids that are given."""
 
     broker: int
@@ -790,8 +791,8 @@ class FeatureTarget:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ProbedBroker:
+@dataclass(frozen=True, repr=False, slots=True)
+class ProbedBroker(Record):
     """The verdict on one broker with the new build."""
 
     broker: int
@@ -807,8 +808,8 @@ class ProbedBroker:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ProbeFigures:
+@dataclass(frozen=True, repr=False, slots=True)
+class ProbeFigures(Record):
     """A summary of samples."""
 
     samples: int
@@ -827,8 +828,8 @@ class ProbeFigures:
 
 @with_added_fields
 @with_rows
-@dataclass(frozen=True, slots=True)
-class TrafficVerdict:
+@dataclass(frozen=True, repr=False, slots=True)
+class TrafficVerdict(Record):
     """The verdict on the applications' traffic."""
 
     status: ProbeStatus
@@ -851,8 +852,8 @@ class TrafficVerdict:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class WatchedTopic:
+@dataclass(frozen=True, repr=False, slots=True)
+class WatchedTopic(Record):
     """The partitions of a topic whose offsets a driver must read."""
 
     topic: str
@@ -866,8 +867,8 @@ class WatchedTopic:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ConfigDifference:
+@dataclass(frozen=True, repr=False, slots=True)
+class ConfigDifference(Record):
     """One line about changed configs."""
 
     names: tuple[str, ...]
@@ -882,8 +883,8 @@ class ConfigDifference:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class LostReplica:
+@dataclass(frozen=True, repr=False, slots=True)
+class LostReplica(Record):
     """A replica that lacks records."""
 
     broker: int
@@ -896,8 +897,8 @@ class LostReplica:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TrafficProblem:
+@dataclass(frozen=True, repr=False, slots=True)
+class TrafficProblem(Record):
     """A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is
     unknown."""
 

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -30,9 +30,9 @@ class Diff(Answer):
     """The partitions that differ, by topic and partition."""
     brokers: Rows[BrokerChange]
     """The load on each broker before and after, sorted by id."""
-    findings: Rows[Finding] = ()
+    findings: Rows[Finding] = NO_ROWS
     """Problems that prevent reaching the second assignment. Empty unless brokers are given."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The differences in words."""
@@ -40,8 +40,8 @@ class Diff(Answer):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class PartitionChange:
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionChange(Record):
     """A partition that differs."""
 
     topic: str

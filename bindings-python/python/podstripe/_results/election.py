@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -20,7 +20,7 @@ class Election(Answer):
 
     partitions: Rows[Elected]
     """The partitions, by topic and partition."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the result."""
     overview: Overview = NOT_SET
     """The election in words."""
@@ -28,8 +28,8 @@ class Election(Answer):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Elected:
+@dataclass(frozen=True, repr=False, slots=True)
+class Elected(Record):
     """A partition to elect a leader for."""
 
     topic: str

@@ -4,7 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -34,9 +34,9 @@ class Explanation(Answer):
     """The brokers, sorted by id."""
     topics: Rows[ExplainedTopic]
     """The topics, in the order of the request."""
-    warnings: Rows[PlacementWarning] = ()
+    warnings: Rows[PlacementWarning] = NO_ROWS
     """Warnings to review before using the placement."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the cluster."""
     overview: Overview = NOT_SET
     """What was placed and what failed, in words."""
@@ -44,8 +44,8 @@ class Explanation(Answer):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ExplainedBroker:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExplainedBroker(Record):
     """A broker as seen by the placer."""
 
     id: int
@@ -61,27 +61,27 @@ class ExplainedBroker:
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class ExplainedTopic:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExplainedTopic(Record):
     """A topic and the reasons for its placement."""
 
     name: str
     """The topic."""
     replication_factor: int | None = None
     """The replication factor."""
-    specs: Rows[ExplainedSpec] = ()
+    specs: Rows[ExplainedSpec] = NO_ROWS
     """The runs of partitions that were placed together, in partition order."""
-    partitions: Rows[ExplainedPartition] = ()
+    partitions: Rows[ExplainedPartition] = NO_ROWS
     """The new partitions, sorted by id."""
-    resonance: Rows[Resonance] = ()
+    resonance: Rows[Resonance] = NO_ROWS
     """The balance across seeds for each set of eligible brokers. Empty unless requested."""
     error: dict[str, Any] | None = None
     """The placement error."""
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class ExplainedSpec:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExplainedSpec(Record):
     """Consecutive partitions that were placed together."""
 
     start: int
@@ -99,8 +99,8 @@ class ExplainedSpec:
 @with_added_fields
 @with_rows
 @with_key
-@dataclass(frozen=True, slots=True)
-class ExplainedPartition:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExplainedPartition(Record):
     """A partition."""
 
     partition: int
@@ -115,8 +115,8 @@ class ExplainedPartition:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class Resonance:
+@dataclass(frozen=True, repr=False, slots=True)
+class Resonance(Record):
     """How evenly other seeds would place the partitions of one set of brokers."""
 
     pod: str | None
@@ -139,8 +139,8 @@ class Resonance:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class ExplainedReplica:
+@dataclass(frozen=True, repr=False, slots=True)
+class ExplainedReplica(Record):
     """A replica and the reason for its placement."""
 
     broker: int
@@ -152,8 +152,8 @@ class ExplainedReplica:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Distribution:
+@dataclass(frozen=True, repr=False, slots=True)
+class Distribution(Record):
     """The distribution of broker load across seeds."""
 
     min: int
@@ -167,8 +167,8 @@ class Distribution:
 
 
 @with_added_fields
-@dataclass(frozen=True, slots=True)
-class Seeds:
+@dataclass(frozen=True, repr=False, slots=True)
+class Seeds(Record):
     """Consecutive seeds."""
 
     from_: int

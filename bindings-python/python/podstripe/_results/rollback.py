@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan
 from .._pickles import with_added_fields
 from .common import (
@@ -21,7 +21,7 @@ class Rollback(WithPlan, Answer):
 
     plan: Plan
     """The plan that restores the current assignment, including log directories if known."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the result."""
     overview: Overview = NOT_SET
     """The rollback in words."""

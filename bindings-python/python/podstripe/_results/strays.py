@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -37,7 +37,7 @@ class Strays(Answer):
     """Total size of stray logs in bytes."""
     stray_bytes_by_broker: dict[int, int]
     """Size of stray logs in bytes, for each broker that has any."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The result in words."""
@@ -45,8 +45,8 @@ class Strays(Answer):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class FoundLog:
+@dataclass(frozen=True, repr=False, slots=True)
+class FoundLog(Record):
     """A log on a broker's disk."""
 
     broker: int
@@ -69,8 +69,8 @@ class FoundLog:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class UnscannedDir:
+@dataclass(frozen=True, repr=False, slots=True)
+class UnscannedDir(Record):
     """A log directory that could not be read."""
 
     broker: int
@@ -83,8 +83,8 @@ class UnscannedDir:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class MissingReplica:
+@dataclass(frozen=True, repr=False, slots=True)
+class MissingReplica(Record):
     """An assigned replica with no log on disk."""
 
     broker: int

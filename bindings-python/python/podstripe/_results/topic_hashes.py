@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
@@ -22,7 +22,7 @@ class TopicHashes(Answer):
     """The topics, by name."""
     groups: Rows[GroupHash]
     """The groups, in the order given."""
-    notes: Rows[Note] = ()
+    notes: Rows[Note] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The number of known hashes, in words."""
@@ -30,8 +30,8 @@ class TopicHashes(Answer):
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class TopicHash:
+@dataclass(frozen=True, repr=False, slots=True)
+class TopicHash(Record):
     """A topic's hash, as computed by Kafka 4.1 and later."""
 
     topic: str
@@ -48,8 +48,8 @@ class TopicHash:
 
 @with_added_fields
 @with_key
-@dataclass(frozen=True, slots=True)
-class GroupHash:
+@dataclass(frozen=True, repr=False, slots=True)
+class GroupHash(Record):
     """The metadata hash that Kafka stores for a group."""
 
     group: str

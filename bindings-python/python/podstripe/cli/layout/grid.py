@@ -8,6 +8,7 @@ from itertools import chain
 
 from rich.cells import cell_len, set_cell_size
 
+from ..._display.words import counted as counted
 from .page import Line, Page, Span, Tone
 
 GAP = Span("  ")
@@ -135,8 +136,3 @@ def gauge(shades: str, before: float, after: float, whole: float, width: int) ->
     """Returns a gauge of what is in use after a change, in which the added part has its own shade."""
     kept, used = (min(round(part * width / (whole or 1)), width) for part in (min(before, after), after))
     return shades[0] * kept + shades[1] * (used - kept) + shades[2] * (width - used)
-
-
-def counted(noun: str, count: int) -> str:
-    """`1 broker`, `6 brokers`."""
-    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"

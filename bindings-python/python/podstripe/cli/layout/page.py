@@ -14,6 +14,7 @@ from contextlib import AbstractContextManager, nullcontext
 from enum import Enum
 from typing import TYPE_CHECKING, NamedTuple, Protocol, TextIO
 
+from ..._display.words import printable as printable
 from .window import WHOLE, Window
 
 if TYPE_CHECKING:
@@ -261,13 +262,6 @@ class Terminal:
     def _write(self, block: object) -> None:
         if not self._is_measuring:
             self._console.print(block, end="", soft_wrap=True)
-
-
-def printable(text: str) -> str:
-    """The text with control characters escaped: names come from files, which may contain anything."""
-    if text.isprintable():
-        return text
-    return "".join(letter if letter.isprintable() else letter.encode("unicode_escape").decode() for letter in text)
 
 
 def say(message: str) -> None:
