@@ -140,7 +140,9 @@ def test_every_public_dataclass_with_a_list_shortens_it():
     lists = re.compile(r"Rows\[|tuple\[|dict\[|Sequence\[|Mapping\[")
     for name, cls in public_dataclasses().items():
         # These two are native, and are in the sample.
-        if name not in ("Placement", "TopicPlacement") and any(lists.search(str(field.type)) for field in dataclasses.fields(cls)):
+        if name not in ("Placement", "TopicPlacement") and any(
+            lists.search(str(field.type)) for field in dataclasses.fields(cls)
+        ):
             assert cls.__repr__ in (Record.__repr__, Answer.__repr__), name
 
 

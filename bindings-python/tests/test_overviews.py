@@ -1,6 +1,7 @@
 """Every report prints a summary that fits a screen, and does not present an unknown as fine."""
 
 import json
+from pathlib import Path
 
 import pytest
 from test_health import audit_of, placed_by_kafka
@@ -76,3 +77,12 @@ def test_a_diff_names_the_brokers_that_change_most_and_what_it_did_not_check():
         "  loses most  broker 1, from 2 to 0 replicas",
         "not checked: whether the moves can finish (needs the brokers and the current assignment)",
     ]
+
+
+def test_the_impact_of_a_plan_shows_the_disks_as_its_planner_does():
+    cluster = podstripe.load(Path(__file__).parents[2] / "examples/notebook/cluster.json")
+    plan = cluster.drain(3)
+    [planned], [estimated] = (
+        [it for it in result.overview.lines if it.label == "fullest disk"] for result in (plan, cluster.impact(plan))
+    )
+    assert estimated == planned

@@ -72,6 +72,10 @@ def test_every_library_finds_what_fills_a_broker():
     assert dict(duckdb.sql(query).fetchall()) == expected
 
 
+def test_duckdb_reads_the_table_of_a_result():
+    assert duckdb.from_arrow(PLAN.moves.to_arrow()).select("topic, bytes").fetchall() == [("views", 7)]
+
+
 def test_a_column_keeps_its_type_without_a_value():
     empty = load([Broker(1)], current=[]).replicas
     for table in (BARE.replicas, empty):

@@ -58,7 +58,7 @@ class Tabular:
         return to_arrow(self)
 
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
-        """Lets DuckDB read the table. This needs pyarrow or polars."""
+        """Exports the table through pyarrow or polars. DuckDB 2 rejects tuples, so it reads only a `LargeTable`."""
         from ._frames import arrow_stream
 
         return arrow_stream(self, requested_schema)
@@ -81,7 +81,7 @@ class Tabular:
 class Table(Tabular, tuple[Row_co, ...]):
     """The rows of a result, such as `plan.moves`. It is a tuple that prints only its size and a few rows.
 
-    `to_pandas` and `to_polars` convert it, DuckDB reads it as it is, and `list(table)` prints every row.
+    `to_pandas`, `to_polars` and `to_arrow` convert it, and `list(table)` prints every row.
     """
 
     @overload

@@ -19,6 +19,7 @@ impl Impact {
             self.copies(),
             self.tiered(),
             OverviewLine::removals(self.moves.replica_removes, copied),
+            OverviewLine::fullest_disk(&self.disks),
             self.time(throttle),
             throttle.and(rates).filter(|_| copied > 0).map(OverviewLine::measured_writes),
             self.leader_changes(),

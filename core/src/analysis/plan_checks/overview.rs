@@ -10,7 +10,6 @@ use crate::{
         fair_share::tolerance::{FAIR, FAR_ABOVE, tiny_bytes},
         leader_of, located, percent_tenths,
         redundancy::added_rack_outage,
-        storage::current_use::HIGH_PERCENT,
     },
     cluster::BrokerId,
     error::{count_of, named},
@@ -55,7 +54,7 @@ impl PlanEffect<'_> {
             self.leaders(&topics),
             self.coordinators(&topics),
             self.busiest_leader(&topics),
-            self.fullest_disk(),
+            OverviewLine::fullest_disk(self.disks),
             self.side_effect(),
             self.rack_failure(&topics),
         ]
@@ -169,33 +168,6 @@ impl PlanEffect<'_> {
         }
         (is_about_leaders && before.times_mean() != after.times_mean())
             .then(|| OverviewLine::new("busiest leader", text))
-    }
-
-    fn fullest_disk(&self) -> Option<OverviewLine> {
-        let fullest = |percent: fn(&BrokerDisk) -> Option<&String>| {
-            let known = self.disks.iter().rev().filter_map(|disk| Some((disk.broker, percent(disk)?)));
-            known.max_by_key(|(_, percent)| percent_tenths(percent))
-        };
-        let is_unknown = |disk: &BrokerDisk| disk.capacity.is_some() && disk.percent_after.is_none();
-        if self.disks.iter().any(is_unknown)
-            || self.disks.iter().all(|it| it.bytes_after == Some(it.bytes_before))
-        {
-            return None;
-        }
-        let (broker_before, before) = fullest(|disk| disk.percent_before.as_ref())?;
-        let (broker, after) = fullest(|disk| disk.percent_after.as_ref())?;
-        let (peak_broker, peak) = fullest(|disk| disk.percent_peak.as_ref())?;
-        let has_peak = percent_tenths(peak) >= percent_tenths(before).max(percent_tenths(after)) + 10;
-        if before == after && !has_peak {
-            return None;
-        }
-        let mut text =
-            format!("{before}% now (broker {broker_before}), and {after}% afterwards (broker {broker})");
-        if has_peak {
-            text = format!("{text}; up to {peak}% during the copy (broker {peak_broker})");
-        }
-        let is_high = percent_tenths(peak) > percent_tenths(before).max(i128::from(HIGH_PERCENT) * 10);
-        Some(OverviewLine::new("fullest disk", text).marked(is_high.then_some(Severity::Info)))
     }
 
     /// Names the brokers that were not asked to grow, and end up far above both their former load and that of their pod.

@@ -9,7 +9,7 @@ use crate::{
     error::Error,
     formats::state_notes,
     state::{ClusterState, Leader, Part, PartitionState, Sizes, SizesBuilder, Snapshot, ids_where, missing},
-    value::{NoteCode, Value},
+    value::{Note, NoteCode, Value},
 };
 
 impl ClusterModel<'_> {
@@ -40,7 +40,7 @@ impl ClusterModel<'_> {
         model.cluster.cluster = Cluster::new(brokers)?;
         model.sizes = self.read_sizes().map(|sizes| Arc::new(without_brokers(sizes, &ids)));
         model.listing = None;
-        model.note_offline_partitions();
+        model.update_notes_on_leaders();
         forget_reports(Arc::make_mut(&mut model.details), &ids);
         Ok(model.with_rates_indexed())
     }
@@ -60,14 +60,17 @@ impl ClusterModel<'_> {
         self.take_down(&failing)
     }
 
-    /// Replaces the note about partitions without a leader with the one that a reader would write now.
-    fn note_offline_partitions(&mut self) {
+    /// Replaces the notes about leaders with those that a reader would write now.
+    fn update_notes_on_leaders(&mut self) {
         let Some(state) = self.topics() else { return };
         let mut current = Vec::new();
         state_notes(state, &mut current);
+        let is_on_leaders =
+            |note: &Note| matches!(note.code, NoteCode::PartitionsOffline | NoteCode::LeadersNotPreferred);
+        current.retain(is_on_leaders);
         let notes = self.notes.of(Part::Topics);
-        notes.retain(|note| note.code != NoteCode::PartitionsOffline);
-        notes.extend(current.into_iter().find(|note| note.code == NoteCode::PartitionsOffline));
+        notes.retain(|note| !is_on_leaders(note));
+        notes.append(&mut current);
     }
 }
 
