@@ -111,7 +111,6 @@ impl Plan {
     }
 
     /// Groups the entries by topic. If a partition is listed twice, its last entry counts.
-    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn by_topic(&self) -> EntriesByTopic<'_> {
         let mut topics = EntriesByTopic::new();
         for run in self.entries.chunk_by(|left, right| left.topic == right.topic) {

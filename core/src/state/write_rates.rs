@@ -91,7 +91,7 @@ impl WriteRates {
     fn count_unknown(&mut self, state: &ClusterState) {
         let mut estimated = 0;
         // For each preferred leader, its unknown rates minus its known ones.
-        let mut surplus: BTreeMap<BrokerId, i64> = BTreeMap::new();
+        let mut surplus: BTreeMap<BrokerId, i128> = BTreeMap::new();
         for topic in &state.topics {
             let rates = self.of(&topic.name);
             for now in &topic.partitions {

@@ -98,13 +98,13 @@ pub(crate) struct Directories(BTreeMap<BrokerId, Broker>);
 impl Directories {
     pub(super) fn new(sizes: &Sizes, capacities: &[DiskCapacity]) -> Self {
         let failed: BTreeSet<_> =
-            sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect_by_insertion();
+            sizes.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect_by_insertion();
         let capacities: BTreeMap<_, _> = (capacities.iter().filter(|dir| dir.total_bytes.get() > 0))
-            .map(|dir| ((dir.broker, &dir.log_dir), (dir.total_bytes.get(), dir.usable_bytes.get())))
+            .map(|dir| ((dir.broker, dir.log_dir.as_str()), (dir.total_bytes.get(), dir.usable_bytes.get())))
             .collect_by_insertion();
         let mut listed: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (at, (dir, bytes)) in sizes.dir_bytes().enumerate() {
-            let key = (dir.broker, &dir.log_dir);
+            let key = (dir.broker, dir.log_dir.as_str());
             if !failed.contains(&key) {
                 listed.entry(dir.broker).or_default().push((capacities.get(&key), &dir.log_dir, at, bytes));
             }

@@ -10,7 +10,7 @@ use super::capacity::is_one_volume;
 use crate::{
     analysis::{place_of, topics_of},
     cluster::BrokerId,
-    sorting::CollectByInsertion as _,
+    sorting::{CollectByInsertion as _, OrderBy as _},
     state::{ClusterState, DiskCapacity, Log, PlacementDetails, Plan, PlanEntry, Sizes},
 };
 
@@ -134,10 +134,10 @@ pub(crate) fn sizes_after(
 /// Returns the indexes of each broker's directories that have not failed.
 fn usable_dirs(sizes: &Sizes) -> BTreeMap<BrokerId, Vec<u32>> {
     let failed: BTreeSet<_> =
-        sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect_by_insertion();
+        sizes.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect_by_insertion();
     let mut dirs: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (index, dir) in
-        (0..).zip(&sizes.dirs).filter(|(_, dir)| !failed.contains(&(dir.broker, &dir.log_dir)))
+        (0..).zip(&sizes.dirs).filter(|(_, dir)| !failed.contains(&(dir.broker, dir.log_dir.as_str())))
     {
         dirs.entry(dir.broker).or_default().push(index);
     }
@@ -149,18 +149,20 @@ fn update_free_space(capacities: &mut [DiskCapacity], before: &Sizes, after: &Si
     let bytes: BTreeMap<_, _> = (before.dir_bytes().zip(after.dir_bytes()))
         .map(|((dir, before), (_, after))| ((dir.broker, dir.log_dir.as_str()), (before, after - before)))
         .collect_by_insertion();
-    let mut alike: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let figures = |disk: &DiskCapacity| (disk.broker, disk.total_bytes.get(), disk.usable_bytes.get());
+    let mut known = Vec::new();
     for disk in capacities {
         if let Some(&(before, growth)) = bytes.get(&(disk.broker, disk.log_dir.as_str())) {
-            let figures = (disk.broker, disk.total_bytes.get(), disk.usable_bytes.get());
-            alike.entry(figures).or_default().push((disk, before, growth));
+            known.push((disk, before, growth));
         }
     }
-    for ((_, total, free), dirs) in alike {
+    known.order_by_key(|(disk, ..)| figures(disk));
+    for dirs in known.chunk_by_mut(|left, right| figures(left.0) == figures(right.0)) {
         let shared = is_one_volume(dirs.iter().map(|(_, before, _)| *before))
             .then(|| dirs.iter().map(|(.., growth)| growth).sum::<i128>());
         for (disk, _, growth) in dirs {
-            disk.usable_bytes = (free - shared.unwrap_or(growth)).min(total).max(0).into();
+            let (_, total, free) = figures(disk);
+            disk.usable_bytes = (free - shared.unwrap_or(*growth)).min(total).max(0).into();
         }
     }
 }

@@ -3,7 +3,7 @@
 use alloc::{
     borrow::Cow,
     collections::BTreeSet,
-    string::{String, ToString as _},
+    string::ToString as _,
     sync::Arc,
     vec,
     vec::Vec,
@@ -24,6 +24,7 @@ use crate::{
     formats::{Half, check_rows, read_labels, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
+    sorting::CollectByInsertion as _,
     state::{
         ClusterState, Coverage, Leader, MIN_ISR, NO_SIZES, Part, PartitionState, PlacementDetails, Plan,
         Snapshot, TopicState, Unknown, ids_where, missing,
@@ -69,9 +70,9 @@ impl ClusterModel<'_> {
         let mut plan = Cow::Borrowed(plan);
         // The topics that Kafka refuses to create or grow stay as they are.
         let refusals = errors.clone().filter(|it| placed.is_creation && REFUSALS.contains(&it.code));
-        let refused: BTreeSet<&String> = refusals.filter_map(|it| it.topic.as_ref()).collect();
+        let refused: BTreeSet<&str> = refusals.filter_map(|it| it.topic.as_deref()).collect_by_insertion();
         if !refused.is_empty() {
-            plan.to_mut().entries.retain(|entry| !refused.contains(&entry.topic));
+            plan.to_mut().entries.retain(|entry| !refused.contains(entry.topic.as_str()));
         }
         let mut model = self.projected(&plan, placed);
         self.carry_totals(&plan, &mut model);
@@ -79,7 +80,7 @@ impl ClusterModel<'_> {
         if let Some(error) =
             errors.find(|it| !matches!(it.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored))
         {
-            let is_refused = error.topic.as_ref().is_some_and(|topic| refused.contains(topic));
+            let is_refused = error.topic.as_deref().is_some_and(|topic| refused.contains(topic));
             let message = format_args!(
                 "this cluster {} a change with the error {}: {}",
                 if is_refused { "lacks" } else { "assumes" },

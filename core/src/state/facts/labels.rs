@@ -6,6 +6,7 @@ use super::types::{ClusterFacts, Labels};
 use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode, listed, named, refused},
+    sorting::CollectByInsertion as _,
     state::{Fact, Part, ids_where, unknown_broker},
     value::{Note, NoteCode, quoted},
 };
@@ -120,10 +121,14 @@ impl ClusterFacts<'_> {
             }
         }
         // A map that contradicts the cluster and lists whole pods has all members of those pods.
-        let redefined: BTreeSet<&String> =
-            pods.names.values().flatten().filter(|_| !moved.is_empty() && !pods.is_by_id).collect();
-        let is_dropped =
-            |it: &Broker| pods.of(it).is_none() && it.pod.as_ref().is_some_and(|pod| redefined.contains(pod));
+        let redefined: BTreeSet<&str> = if moved.is_empty() || pods.is_by_id {
+            BTreeSet::new()
+        } else {
+            pods.names.values().flatten().map(String::as_str).collect_by_insertion()
+        };
+        let is_dropped = |it: &Broker| {
+            pods.of(it).is_none() && it.pod.as_deref().is_some_and(|pod| redefined.contains(pod))
+        };
         let dropped = ids_where(brokers, is_dropped);
         brokers.iter_mut().filter(|it| is_dropped(it)).for_each(|broker| broker.pod = None);
         let is_cleared = |id| pods.names.is_empty() || pods.is_by_id && pods.names.get(id) == Some(&None);
