@@ -1954,7 +1954,7 @@ export interface ChoiceOutcome {
 }
 /** The recommended canary pod and interval, with alternatives. */
 export interface Recommendation {
-  /** The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that `apply` accepts. */
+  /** The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that `apply` accepts and that cannot overflow a disk. */
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
   counts: Counts;

@@ -187,6 +187,11 @@ def test_a_cluster_shows_its_health_and_each_broker():
     assert len(hints) == 9 and any(hint.startswith("broker 4: unknown") for hint in hints)
 
 
+def test_of_many_brokers_only_the_highest_is_named():
+    audit = cluster_of(100, 3, 200).audit()
+    assert len([text for text in texts_of(audit) if re.search(rf"broker {audit.fullest_disk.broker}: 33%", text)]) == 1
+
+
 def test_a_cluster_without_topics_says_that_its_health_is_not_checked():
     texts = texts_of(load([Broker(1, "a")]))
     assert "1 broker, topics unknown" in texts and "not checked: " in texts

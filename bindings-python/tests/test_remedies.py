@@ -67,7 +67,7 @@ def test_a_peak_does_not_hide_an_end_state_that_apply_rejects(use, disk_codes):
 def test_the_advice_to_finish_a_drain_names_the_rack_that_it_loses(topics, retiring, loses_rack):
     cluster = load(cluster_of("abcabc", stock("abcabc", [12] * topics, size=MB)), retiring=retiring)
     message = cause(cluster.audit(), "DRAIN_INCOMPLETE").message
-    assert message.endswith("a drain loses a rack, unless you first add a broker in rack c") == loses_rack
+    assert message.endswith("a drain loses a rack, unless you first add as many brokers in rack c") == loses_rack
 
 
 def test_a_misplaced_topic_does_not_keep_a_full_disk_from_its_rebalance():
@@ -188,7 +188,7 @@ def test_advice_says_that_a_drain_loses_a_rack_and_how_to_get_it_back():
             row["leader"] = row["isr"][0]
 
     cluster = with_configs(cluster_of("abcabc", stock("abcabc", [12])), {"min.insync.replicas": "2"})
-    assert "add a broker in rack a" in cause(edited(cluster, stop_rack).audit(), "BROKER_FENCED").message
+    assert "add as many brokers in rack a" in cause(edited(cluster, stop_rack).audit(), "BROKER_FENCED").message
     drained = cluster.after(cluster.drain([1, 4]))
     assert "only retiring brokers 1, 4, which fill can return" in cause(drained.audit(), "RACK_DEPENDENCY").message
 

@@ -133,6 +133,12 @@ def test_serializers_see_a_plain_tuple():
     assert isinstance(pickle.loads(pickle.dumps(PLAN)).moves, Table)
 
 
+def test_a_large_table_is_pickled_and_has_its_columns_as_attributes():
+    assert pickle.loads(pickle.dumps(CLUSTER.replicas)) == CLUSTER.replicas != CLUSTER.replicas[1:]
+    # FastAPI returns these.
+    assert json.loads(json.dumps(vars(CLUSTER.replicas)))["broker"] == [0, 1, 2, 3, 4, 5, 3, 1]
+
+
 @pytest.mark.parametrize("table", [PLAN.moves, CLUSTER.replicas])
 def test_a_column_as_an_index_is_explained(table):
     with pytest.raises(TypeError, match="to_pandas"):

@@ -2,6 +2,7 @@
 
 import json
 import pickle
+from pathlib import Path
 
 import pytest
 from test_tables import listing
@@ -75,6 +76,32 @@ def test_a_broker_without_a_disk_is_advised_to_be_added():
     assert "add_brokers" in advice
 
 
+def test_a_figure_says_that_only_the_planned_disks_have_a_size():
+    larger = load(snapshot(ROWS)).add_brokers([20], disk_bytes="4TB")
+    filled = larger.fill(20)
+    for result in (larger.audit(), filled):
+        [line] = [it.text for it in result.overview.lines if it.label == "fullest disk"]
+        assert line.endswith("the disk size is known for only 1 of 7 brokers")
+    assert "SIZES_UNKNOWN" in filled.findings and "add_brokers" not in str(filled)
+
+
+def test_a_fill_says_that_it_leaves_a_broker_empty():
+    small, large = (CLUSTER.add_brokers([20], disk_bytes=size).fill(20) for size in (4000, "4TB"))
+    assert "needs attention: left empty" in small.overview.headline and "no replica goes to broker 20" in str(small)
+    assert "left empty" not in str(large)
+
+
+def test_a_lost_rack_needs_as_many_new_brokers():
+    cluster = load(snapshot({"t": [[0, 1, 2], [3, 4, 5]]}))
+    assert "first add as many brokers in rack a" in str(cluster.take_down(rack="a").audit())
+
+
+def test_several_full_disks_are_reported_with_an_example():
+    plan = {"partitions": [{"topic": "pair", "partition": 0, "replicas": [20, 21]}]}
+    text = str(CLUSTER.add_brokers([20, 21], disk_bytes="500MB").validate(plan))
+    assert "2 brokers would run out of disk space. For example, broker 20" in text
+
+
 def test_the_next_replica_in_sync_takes_over():
     down = CLUSTER.take_down(0)
     assert states(down, "orders") == [(1, (1, 2)), (1, (1, 2, 3)), (3, (3, 4, 5)), (3, (3, 1))]
@@ -137,3 +164,15 @@ def test_a_bad_request_names_its_cause(call, field, words):
     with pytest.raises(PlacementError) as raised:
         call()
     assert raised.value.field == field and words in str(raised.value)
+
+
+def test_a_recommendation_is_not_fine_if_its_plan_can_overflow_a_disk():
+    larger = load(Path(__file__).parents[2] / "examples/notebook/cluster.json").add_brokers(12)
+    document = json.loads(larger.after(larger.rebalance()).to_json())
+    for disk in document["disks"]:
+        used = int(disk["totalBytes"]) - int(disk["usableBytes"])
+        disk |= {"totalBytes": 750 * 10**9, "usableBytes": 750 * 10**9 - used}
+    cluster = load(document)
+    found = cluster.recommend()
+    assert "DISK_PEAK" in cluster.adopt(found.choices[0]).isolate().findings
+    assert found.verdict == "findings" and "DISK_PEAK" in found.findings

@@ -85,7 +85,11 @@ const PHRASES: &[[&str; 3]] = &[
         "set exempt=Exemptions(internal=True) if clients",
         "pass --exempt-internal-topics if clients",
     ],
-    ["add it to the option retiring and", "pass it as retiring=[...] and", "pass it with --retiring and"],
+    [
+        "add it to the option retiring and",
+        "pass it to load as retiring=[...] and",
+        "pass it with --retiring and",
+    ],
     [
         "(voters: [1, 2, 3], or [] if",
         "(voters=[1, 2, 3], or voters=[] if",

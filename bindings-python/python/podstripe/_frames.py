@@ -39,7 +39,7 @@ def row_class_of(table: Any) -> type | None:
     owner, name, row_class = table._source
     if row_class is not None:
         return row_class  # type: ignore[no-any-return]
-    if is_dataclass(owner):
+    if hasattr(owner, "__dataclass_fields__"):
         return row_class_in(field_types(owner)[name])
     return type(table[0]) if table else None
 

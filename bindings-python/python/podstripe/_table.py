@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from enum import EnumType
-from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple, SupportsIndex, TypeVar, overload
 
 from . import _native
@@ -137,30 +136,34 @@ class LargeTable(Tabular, Sequence[Row_co]):
     """The partitions or replicas of a cluster. It works like a `Table`, but stores columns and creates rows on request.
 
     It is a sequence, not a tuple. For many rows, `to_pandas` and `to_polars` are much faster than a loop.
+    FastAPI returns it as columns; return `list(table)` for rows.
     """
 
-    def __init__(self, columns: dict[str, list[Any]], source: Source) -> None:
-        self._columns = columns
+    __slots__ = ("_columns", "_row_class", "_source")
+
+    def __init__(self, columns: Mapping[str, list[Any]], source: Source) -> None:
         self._source = source
-
-    @cached_property
-    def _row_class(self) -> Any:
-        return self._source.row_class
-
-    @cached_property
-    def _ordered(self) -> list[list[Any]]:
-        """The columns in the order of the row's arguments. Without rows, there are no columns."""
-        return [self._columns.get(name, []) for name in self._row_class.__match_args__]
+        self._row_class: Any = source.row_class
+        # They are in the order of the row's arguments. The core gives no columns for a table without rows.
+        self._columns = {name: columns.get(name, []) for name in self._row_class.__match_args__}
 
     def to_columns(self) -> dict[str, list[Any]]:
         """Return the table as a list for each column."""
-        return dict(zip(self._row_class.__match_args__, map(list, self._ordered), strict=True))
+        return {name: list(column) for name, column in self._columns.items()}
+
+    @property
+    def __dict__(self) -> dict[str, list[Any]]:  # type: ignore[override]
+        # FastAPI serializes an object that it does not know by its attributes.
+        return self._columns
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return LargeTable, (self._columns, self._source)
 
     def __len__(self) -> int:
-        return len(self._ordered[0])
+        return len(next(iter(self._columns.values())))
 
     def __iter__(self) -> Iterator[Row_co]:
-        return map(self._row_class, *self._ordered)
+        return map(self._row_class, *self._columns.values())
 
     @overload
     def __getitem__(self, key: int, /) -> Row_co: ...
@@ -169,11 +172,11 @@ class LargeTable(Tabular, Sequence[Row_co]):
     def __getitem__(self, key: int | slice, /) -> Row_co | LargeTable[Row_co]:
         if isinstance(key, slice):
             return LargeTable({name: column[key] for name, column in self._columns.items()}, self._source)
-        row: Row_co = self._row_class(*(column[_position(key)] for column in self._ordered))
+        row: Row_co = self._row_class(*(column[_position(key)] for column in self._columns.values()))
         return row
 
     def __eq__(self, other: object) -> bool:
-        return self._ordered == other._ordered if isinstance(other, LargeTable) else NotImplemented
+        return self._columns == other._columns if isinstance(other, LargeTable) else NotImplemented
 
 
 def _position(key: SupportsIndex) -> SupportsIndex:

@@ -123,7 +123,12 @@ pub(crate) fn storage(
     } else if let Some(topics) = names(without_size.iter().copied()) {
         (format!("replica sizes of {topics}"), "the output of kafka-log-dirs for all topics", Vec::new())
     } else if !unlimited.is_empty() && !limited.is_empty() {
-        let input = "a snapshot that covers all brokers, or add a planned broker with addBrokers";
+        // A broker that reports its logs exists.
+        let input = if unlimited.iter().all(|id| reported.contains(id)) {
+            "a snapshot that covers all brokers"
+        } else {
+            "a snapshot that covers all brokers, or add a planned broker with addBrokers"
+        };
         (format!("disk capacities of {}", named(&unlimited)), input, unlimited)
     } else {
         return None;

@@ -36,6 +36,7 @@ impl Reassigned {
             } else {
                 parts.push(self.why_empty());
             }
+            lines.extend(self.left_empty(input));
             lines.extend(self.doubtful(doubts));
             lines.extend(writes);
             parts.extend(problems.count().or_else(|| OverviewLine::attention(&lines)));
@@ -53,6 +54,7 @@ impl Reassigned {
                 disks: &self.disks,
             };
             lines = effect.lines();
+            lines.extend(self.left_empty(input));
             lines.extend(self.doubtful(doubts));
             lines.extend(risks);
             lines.extend(writes);
@@ -64,6 +66,19 @@ impl Reassigned {
             );
         }
         self.overview = Overview::new(parts.join("; "), lines, self.not_checked.clone(), problems);
+    }
+
+    /// Names the brokers that a whole plan was to fill, and leaves without a replica.
+    fn left_empty(&self, input: &PlanInput<'_>) -> Option<OverviewLine> {
+        let Goal::Fill(asked) = input.goal else { return None };
+        if input.rebalances || self.remaining > 0 {
+            return None;
+        }
+        let used: Vec<_> =
+            self.brokers.iter().filter(|it| it.replicas_after > 0).map(|it| it.broker).collect();
+        let empty = missing(asked, &used);
+        let text = format!("no replica goes to {}; check the disk size, rack and pod", named(&empty));
+        (!empty.is_empty()).then(|| OverviewLine::new("left empty", text).marked(Some(Severity::Warning)))
     }
 
     /// Names the doubtful brokers that the caller may not know of, because they run and no plan has marked them.

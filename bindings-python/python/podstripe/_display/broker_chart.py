@@ -117,7 +117,7 @@ def _draw_bars(
     svg: Element, slots: Sequence[_Slot], row: int, base: float, top: float, scale: Scale, styles: dict[str | None, str]
 ) -> None:
     known = [scale.text(value) for slot in slots if (value := slot.bar.values[row]) is not None]
-    has_labels = (LETTER - 1) * max(map(len, ["down", *known])) <= slots[0].width
+    has_labels = LETTER * max(map(len, ["down", *known])) <= slots[0].width
     # One path for each colour keeps hundreds of brokers small.
     paths: defaultdict[str, list[str]] = defaultdict(list)
     for slot in slots:
@@ -133,8 +133,20 @@ def _draw_bars(
         paths[style].append(f"M{slot.middle - width / 2:.1f} {base:g}h{width:.1f}v{-height:.1f}h{-width:.1f}z")
         if has_labels:
             add(svg, "text", label, x=slot.middle, y=round(base - height - 4), class_="value")
+    if known and not has_labels:
+        _label_highest(svg, slots, row, base, scale)
     for style, parts in paths.items():
         add(svg, "path", d="".join(parts), class_=style)
+
+
+def _label_highest(svg: Element, slots: Sequence[_Slot], row: int, base: float, scale: Scale) -> None:
+    """Names the highest bar above the scale, where the others have no room for a label."""
+    highest = max(slots, key=lambda slot: slot.bar.values[row] or 0)
+    text = f"broker {highest.bar.id}: {scale.text(highest.bar.values[row] or 0)}"
+    is_left = highest.middle < LEFT + WIDTH / 2
+    x = highest.middle + (-4 if is_left else 4)
+    label, anchor = (f"▾ {text}", "start") if is_left else (f"{text} ▾", "end")
+    add(svg, "text", label, x=x, y=base - BAR_HEIGHT - 4, text_anchor=anchor)
 
 
 def _draw_names(svg: Element, slots: Sequence[_Slot], y: float) -> float:

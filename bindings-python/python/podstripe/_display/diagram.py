@@ -40,6 +40,8 @@ def placement_diagram(canvas: Canvas, placed: Placement, topic: TopicPlacement) 
     brokers = {it.broker: Broker(it.broker, it.rack, it.pod) for it in placed.load}
     brokers |= {id: Broker(id, None) for id in set(topic.flat) - brokers.keys()}
     facts = [f"replication factor {topic.replication_factor}"]
+    if len(placed.topics) > 1:
+        facts.append(f"one of {len(placed.topics)} topics")
     return _diagram(canvas, topic.name, list(brokers.values()), _partitions(topic), facts)
 
 

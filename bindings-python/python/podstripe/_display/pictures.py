@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
@@ -19,7 +20,7 @@ NOTEBOOK = Canvas(rows=24, columns=48, width=620, full_data="the result has all"
 MAX_CELLS = 160
 """The replicas in a diagram, each of which takes about 150 bytes."""
 PERCENT = Scale("Disk use", lambda value: f"{value:.0f}%", least_top=100)
-BYTES = Scale("Data", size_text)
+BYTES = Scale("Data", lambda value: re.sub(r"(?<=\d\d)\.\d", "", size_text(value)))
 REPLICAS = Scale("Replicas", lambda value: f"{value:.0f}")
 LEADERS = REPLICAS._replace(name="Preferred leaders")
 

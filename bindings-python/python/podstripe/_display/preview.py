@@ -85,13 +85,19 @@ def _columns(heads: Sequence[str], rows: Sequence[Any]) -> Iterator[PreviewColum
         path = head.split(".") if head else []
         values = [_field(row, path) for row in rows]
         # A column without content would push out one that has some.
-        if all(value is None or value in ((), {}) for value in values) and not SIZE.fullmatch(head):
+        if all(map(_is_blank, values)) and not SIZE.fullmatch(head):
             continue
         if not values or any(is_dataclass(value) and not isinstance(value, Share) for value in values):
             continue
         is_numeric = all(value is None or type(value) in (int, float) or is_table(value) for value in values)
         cells = [cell_text(path[-1] if path else "", value) for value in values]
         yield PreviewColumn(head or PLAIN_COLUMN, cells, is_numeric, head in SENTENCES)
+
+
+def _is_blank(value: Any) -> bool:
+    if type(value) is tuple:
+        return all(item is None for item in value)
+    return value is None or value in ((), {})
 
 
 def _field(row: Any, path: Sequence[str]) -> Any:

@@ -29,7 +29,7 @@ class Recommendation(Answer):
 
     verdict: Verdict
     """The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that
-    `apply` accepts."""
+    `apply` accepts and that cannot overflow a disk."""
     counts: Counts
     """The number of findings of each severity."""
     findings: Rows[Finding]

@@ -6,7 +6,7 @@ use super::{failures::WorstFailure, leaders::TOO_BUSY, result::Audit};
 use crate::{
     analysis::{
         FindingCode, NotChecked, Overview, OverviewLine, Problems, Severity, fair_share::tolerance::FAIR,
-        percent_tenths, size_text,
+        overview::costs::known_disks, percent_tenths, size_text,
     },
     error::{count_of, joined},
     state::WriteRates,
@@ -102,7 +102,9 @@ impl Audit {
         let Some(disk) = &self.fullest_disk else {
             return OverviewLine::new(LABEL, unknown(NotChecked::CAPACITY));
         };
-        let text = format!("{}% full, on broker {} ({})", disk.percent, disk.broker, brief(&disk.log_dir));
+        let mut text =
+            format!("{}% full, on broker {} ({})", disk.percent, disk.broker, brief(&disk.log_dir));
+        text += &known_disks(&self.disks);
         let codes = [FindingCode::DirectoryNearlyFull, FindingCode::DirectorySkew, FindingCode::DiskUseHigh];
         OverviewLine::new(LABEL, text).marked(self.severity(&codes))
     }

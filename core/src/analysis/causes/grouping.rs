@@ -400,6 +400,10 @@ impl<'f> Group<'f> {
                 Some((noun, what)) if !is_audit && is_of_cluster => {
                     format!("{} in the plan {what}", count_of(noun, count))
                 }
+                // Only a finding says which disk it is, and what to do.
+                Some((noun, what)) if matches!(self.code, FindingCode::DiskFull | FindingCode::DiskPeak) => {
+                    format!("{} {what}. For example, {}", count_of(noun, count), self.first.message)
+                }
                 Some((noun, what)) => format!("{} {what}", count_of(noun, count)),
             };
         };

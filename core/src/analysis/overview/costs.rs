@@ -76,6 +76,7 @@ impl OverviewLine {
         if has_peak {
             text = format!("{text}; up to {peak}% during the copy (broker {peak_broker})");
         }
+        text += &known_disks(disks);
         let is_high = percent_tenths(peak) > percent_tenths(before).max(i128::from(HIGH_PERCENT) * 10);
         Some(Self::new("fullest disk", text).marked(is_high.then_some(Severity::Info)))
     }
@@ -107,4 +108,13 @@ impl OverviewLine {
         let text = format!("{} {get} another preferred leader", count_of("partition", count));
         (count > 0).then(|| Self::new("leaders", text))
     }
+}
+
+/// Returns the remark that a figure about disks leaves some out, or an empty string if it does not.
+pub(crate) fn known_disks(disks: &[BrokerDisk]) -> String {
+    let known = disks.iter().filter(|disk| disk.capacity.is_some()).count();
+    if known == disks.len() {
+        return String::new();
+    }
+    format!("; the disk size is known for only {known} of {}", count_of("broker", disks.len()))
 }

@@ -1,6 +1,6 @@
 //! The summary of a result in words. The command, Python's `print` and Node's `console.log` all show this one.
 
-mod costs;
+pub(super) mod costs;
 pub(super) mod summary;
 mod text;
 pub(super) mod units;

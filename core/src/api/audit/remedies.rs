@@ -198,8 +198,9 @@ impl ClusterModel<'_> {
                 Ok(remedy.broker_ids.iter().map(|id| judge.place_of(*id)).collect::<BTreeSet<_>>())
             })?;
             let places = Vec::from_iter(places);
+            let brokers = if remedy.broker_ids.len() == 1 { "a broker" } else { "as many brokers" };
             cause.message = format!(
-                "{}; a drain loses a rack, unless you first add a broker in {}",
+                "{}; a drain loses a rack, unless you first add {brokers} in {}",
                 cause.message,
                 joined(&places)
             );

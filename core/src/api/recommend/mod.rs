@@ -31,8 +31,12 @@ use crate::{
 
 const DEFAULT_EXPOSURE_PERCENT: u32 = 10;
 /// The findings of the first choice that the whole recommendation repeats.
-const NOT_FINE: [FindingCode; 3] =
-    [FindingCode::DiskNearlyFull, FindingCode::DoubtfulBroker, FindingCode::MoveBlocksWrites];
+const NOT_FINE: [FindingCode; 4] = [
+    FindingCode::DiskNearlyFull,
+    FindingCode::DiskPeak,
+    FindingCode::DoubtfulBroker,
+    FindingCode::MoveBlocksWrites,
+];
 
 options! {
     /// Options for [`ClusterModel::recommend`].
@@ -90,7 +94,7 @@ impl ClusterModel<'_> {
     pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
         let mut found = self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)?;
         found.summarize(self.write_rates());
-        // `fine` promises that `apply` accepts the plan, and that the pod has no doubtful broker.
+        // `fine` promises that `apply` accepts the plan, that no disk can overflow, and that the pod has no doubtful broker.
         let of_first = found.choices.iter().take(1).flat_map(|choice| &choice.findings);
         found.findings.extend(of_first.filter(|it| NOT_FINE.contains(&it.code)).cloned());
         found.counts = Counts::ordered(&mut found.findings);

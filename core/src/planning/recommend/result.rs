@@ -18,7 +18,7 @@ use crate::{
 #[non_exhaustive]
 pub struct Recommendation {
     /// The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that
-    /// `apply` accepts.
+    /// `apply` accepts and that cannot overflow a disk.
     pub verdict: Verdict,
     /// The number of findings of each severity.
     pub counts: Counts,
