@@ -28,7 +28,6 @@ pub(super) fn without_routine_moves<'r>(
 }
 
 /// Returns whether a healthy partition moves to distinct brokers that are all available.
-#[cfg_attr(hot_paths, optimize(speed))]
 fn is_routine(row: &Row<'_>, now: &PartitionState, known: &Known<'_>) -> bool {
     let is_available =
         |id| known.judge.is_none_or(|judge| judge.broker(id).is_some_and(|it| unavailable(it).is_none()));

@@ -26,7 +26,6 @@ struct Projector<'a> {
 }
 
 impl<'a> Projector<'a> {
-    #[cfg_attr(hot_paths, optimize(speed))]
     fn new(sizes: &'a Sizes) -> Self {
         let mut counts = vec![0; sizes.dirs.len()];
         for (_, logs) in sizes.topics() {
