@@ -404,7 +404,8 @@ export interface Cluster {
    * Returns the cluster as it is once some brokers, a rack or a pod have failed, and Kafka has elected leaders. The
    * brokers are fenced, leave every ISR that has another member, and report no sizes.
    */
-  takeDown(which: BrokerIds | { brokerIds: Exclude<BrokerIds, number> } | { rack: string } | { pod: string }): Cluster;
+  takeDown(brokerIds: BrokerIds): Cluster;
+  takeDown(options: { brokerIds: BrokerIds } | { rack: string } | { pod: string }): Cluster;
   /** Places topics under the cluster's rules. */
   place(topics: NewTopics | TopicWithDefaults, options?: Short<Omit<OptionsOf<PlaceRequest>, "topics">>): Placement;
   place(topics: NewTopics, options?: Omit<OptionsOf<PlaceRequest>, "topics">): Placement;

@@ -10,7 +10,7 @@ const fieldOf = (object, key) => (isMap(object) ? object.get(key) : object?.[key
 const hasText = (value, key) => typeof fieldOf(value, key) === "string";
 
 /** @type {Record<string, (value: unknown) => boolean>} */
-export const IS_ITEM = {
+const IS_ITEM = {
   id: (value) => typeof value === "number" || typeof value === "bigint",
   name: (value) => typeof value === "string",
   // A decoded topics file may have a name too.

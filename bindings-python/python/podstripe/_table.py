@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from enum import EnumType
-from typing import TYPE_CHECKING, Any, NamedTuple, SupportsIndex, TypeVar, overload
+from typing import TYPE_CHECKING, Any, NamedTuple, SupportsIndex, TypeVar, cast, overload
 
 from . import _native
 
@@ -143,7 +143,7 @@ class LargeTable(Tabular, Sequence[Row_co]):
 
     def __init__(self, columns: Mapping[str, list[Any]], source: Source) -> None:
         self._source = source
-        self._row_class: Any = source.row_class
+        self._row_class = cast(Any, source.row_class)
         # They are in the order of the row's arguments. The core gives no columns for a table without rows.
         self._columns = {name: columns.get(name, []) for name in self._row_class.__match_args__}
 

@@ -105,7 +105,7 @@ def run(app: typer.Typer) -> int:
         return CANNOT_WRITE
     try:
         warnings.showwarning = lambda message, *_, **__: say(f"warning: {message}")
-        _native.spell_for_command()
+        _native.spell_for_command(True)
         load_settings()
         code = app(prog_name="podstripe", standalone_mode=False)
         sys.stdout.flush()
@@ -130,6 +130,9 @@ def run(app: typer.Typer) -> int:
         return INTERRUPTED
     except Exception as error:
         return _other(error)
+    finally:
+        # A program may run the command in its own process.
+        _native.spell_for_command(False)
 
 
 def _say_error(message: str, error: BaseException | None = None, code: str = "BAD_USAGE") -> None:

@@ -1,13 +1,6 @@
 //! Clusters that are derived from another.
 
-use alloc::{
-    borrow::Cow,
-    collections::BTreeSet,
-    string::ToString as _,
-    sync::Arc,
-    vec,
-    vec::Vec,
-};
+use alloc::{borrow::Cow, collections::BTreeSet, string::ToString as _, sync::Arc, vec, vec::Vec};
 
 use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
