@@ -243,7 +243,7 @@ test("a plan that fills disks is exported only after its errors are accepted", a
   await page.getByLabel("Export it despite the errors").check();
   assert.equal(await copied(page, "Copy plan"), command("isolate", ...options, "--reassignment-json"));
   const readme = strFromU8(unzipSync(await saved(page, buttons[0]))["README.txt"]);
-  assert.match(readme, new RegExp(`^This plan has errors.*\n\n# ${error}\n`));
+  assert.match(readme, new RegExp(`^This plan has errors.*\n\n# ${error}\\. For example, broker [^(\n]+\n`));
 
   await page.reload();
   await settled(page);

@@ -197,7 +197,7 @@ test("JSON of no use that is dropped changes nothing, and is said to be of none"
     const shown = () => page.locator(".sentence, paste-field li").allInnerTexts();
     const before = await shown();
     for (const [name, text, words] of [
-      ["list.json", "[1,2]", "The input is a JSON array of length 2; expected the output of Kafka's tools"],
+      ["list.json", "[true,false]", "The input is a JSON array of length 2; expected the output of Kafka's tools"],
       ["package.json", '{"name":"x","version":"1.0.0"}', "The input is a JSON object with the keys name, version;"],
     ]) {
       await drop(page, name, text);

@@ -15,6 +15,7 @@ const COMMON = [
   "cluster-calls.js",
   "exports.js",
   "deprecated.js",
+  "derivations.js",
   "error.js",
   "export-warning.js",
   "fields.js",

@@ -64,6 +64,8 @@ const ADVICE: readonly (readonly [option: string | RegExp, words: string])[] = [
   [/\bbalanceLeaders\b/g, "balance-leaders"],
   [/\bchangeReplicationFactor\b/g, "change-replication-factor"],
   ["set partial to plan", "select the option below to plan"],
+  // The exact count follows a rounded size, and would be rounded again.
+  [/(?<=B) \(\d+ bytes\)/g, ""],
   [/, RF (?=\d)/g, " for a replication factor of "],
   [/\bRF (?=\d)/g, "replication factor "],
 ];
