@@ -114,7 +114,7 @@ fn detect(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
     {
         return Ok(input);
     }
-    if hints.format.is_none()
+    if matches!(hints.format, None | Some(Format::BrokerList))
         && hints.part.is_none()
         && let Some(ids) = text.trim().strip_prefix('[').and_then(|rest| rest.strip_suffix(']'))
         && ids.bytes().all(|byte| byte.is_ascii_digit() || b", \r\n\t".contains(&byte))
