@@ -743,6 +743,8 @@ export interface DoubtfulBroker {
   broker: number;
   /** The reasons, as labels for people, such as `suspect` or `too full`. */
   reasons: string[];
+  /** Whether it serves no replicas, because it is stopped, is shutting down or has no working disk. */
+  down: boolean;
 }
 /** One partition of a cluster. */
 export interface PartitionRow {
@@ -1060,14 +1062,18 @@ export interface NotChecked {
 export interface Overview {
   /** The answer in one line. */
   headline: string;
-  /** The main figures. */
+  /** The main facts, each in a sentence. */
   lines: OverviewLine[];
   /** The skipped checks that no line mentions. */
   notChecked: NotChecked[];
-  /** All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB. */
+  /** The headline, the lines, the risks and the skipped checks as plain text. It has at most 40 lines and 10 kB. */
   text: string;
+  /** One entry for each cause of findings, the most severe first. */
+  risks?: OverviewRisk[];
+  /** A few short figures to show in large type. Only an audit, and a plan that changes something, have them. */
+  figures?: OverviewFigure[];
 }
-/** One figure of an overview. */
+/** One line of an overview. */
 export interface OverviewLine {
   /** What the line is about, such as `fullest disk`. */
   label: string;
@@ -1079,6 +1085,30 @@ export interface OverviewLine {
   bytes?: string;
   /** `bytes` as a number, or `null` beyond 2^53 - 1. */
   bytesNumber?: SafeInteger;
+}
+/** All findings with one cause, in one sentence. */
+export interface OverviewRisk {
+  /** The code of the cause, or of the findings if they have none. */
+  code: FindingCode;
+  /** The highest severity among the findings. */
+  severity: "info" | "warning" | "error";
+  /** What is wrong. */
+  message: string;
+  /** The recommended action, or `null` if none is known to work. */
+  advice: string | null;
+}
+/** A short figure, such as `1.2 TB` of data to copy. */
+export interface OverviewFigure {
+  /** What the figure measures, such as `data to copy`. */
+  label: string;
+  /** The figure with its unit, or `null` if it is unknown. For a plan, this is the value afterwards. */
+  value: string | null;
+  /** The value before the plan, or `null` if the plan does not change it. */
+  before: string | null;
+  /** A few words that qualify the figure, or say what an unknown one needs. */
+  detail: string;
+  /** How much attention the figure needs, or `null` if it needs none. */
+  severity: ("info" | "warning" | "error") | null;
 }
 /** The brokers parsed from an input. */
 export interface BrokersText {
@@ -1385,8 +1415,10 @@ export interface Reassigned {
   goal?: PlanGoal;
   /** What the plan changes, costs and risks, in words. */
   overview: Overview;
-  /** The brokers of `brokers` with their racks and pods, and their load after the plan. */
+  /** The rack, the pod and the load after the plan of each broker in the cluster or the assignment, sorted by id. */
   load: BrokerLoad[];
+  /** The brokers that are down, or that planners avoid for another reason, before the plan. Omitted if there are none. */
+  doubtful?: DoubtfulBroker[];
 }
 /** The number of findings of each severity. */
 export interface Counts {
@@ -1580,6 +1612,8 @@ export interface Validation {
   brokers: BrokerChange[];
   /** The verdict, and what the plan changes and costs, in words. */
   overview: Overview;
+  /** The brokers that are down, or that planners avoid for another reason, before the plan. Omitted if there are none. */
+  doubtful?: DoubtfulBroker[];
 }
 /** The result of an audit. */
 export interface Audit {
@@ -1661,6 +1695,8 @@ export interface Audit {
   worstRackFailure: WorstFailure | null;
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
+  /** The brokers that are down, or that planners avoid for another reason. Omitted if there are none. */
+  doubtful?: DoubtfulBroker[];
 }
 /** The minimum and maximum load per broker. Ties go to the lowest broker id. */
 export interface Balance {

@@ -120,7 +120,7 @@ from ._results.blast_radius import (
     TouchedTopic as TouchedTopic,
 )
 from ._results.brokers_text import BrokersText as BrokersText
-from ._results.cluster_summary import ClusterSummary as ClusterSummary, DoubtfulBroker as DoubtfulBroker
+from ._results.cluster_summary import ClusterSummary as ClusterSummary
 from ._results.common import (
     BlockedCreation as BlockedCreation,
     BrokerChange as BrokerChange,
@@ -132,6 +132,7 @@ from ._results.common import (
     ClusterAction as ClusterAction,
     ConfigDifference as ConfigDifference,
     DiffSummary as DiffSummary,
+    DoubtfulBroker as DoubtfulBroker,
     ExistingTopic as ExistingTopic,
     Exposure as Exposure,
     FeatureTarget as FeatureTarget,
@@ -141,7 +142,9 @@ from ._results.common import (
     NotChecked as NotChecked,
     Note as Note,
     Overview as Overview,
+    OverviewFigure as OverviewFigure,
     OverviewLine as OverviewLine,
+    OverviewRisk as OverviewRisk,
     PartitionAt as PartitionAt,
     PartitionState as PartitionState,
     PartitionToInspect as PartitionToInspect,

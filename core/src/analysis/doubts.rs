@@ -8,7 +8,7 @@ use alloc::{
 use serde::Serialize;
 
 use crate::{
-    analysis::{Judge, Ledger},
+    analysis::{BrokerIndex, Judge, Ledger},
     cluster::BrokerId,
     state::{ClusterState, Leader, Sizes},
 };
@@ -48,6 +48,10 @@ impl Doubt {
         }
     }
 
+    const fn is_down(self) -> bool {
+        matches!(self, Self::Fenced | Self::ShuttingDown | Self::NoDirectory | Self::LooksStopped)
+    }
+
     const fn bars_replicas(self) -> bool {
         !matches!(self, Self::Demoted)
     }
@@ -66,6 +70,8 @@ pub struct DoubtfulBroker {
     pub broker: BrokerId,
     /// The reasons, as labels for people, such as `suspect` or `too full`.
     pub reasons: Vec<&'static str>,
+    /// Whether it serves no replicas, because it is stopped, is shutting down or has no working disk.
+    pub down: bool,
 }
 
 /// The doubts about each registered broker that has any.
@@ -132,8 +138,20 @@ impl Doubts {
         let row = |(broker, doubts): (&BrokerId, &Vec<Doubt>)| DoubtfulBroker {
             broker: *broker,
             reasons: doubts.iter().map(|doubt| doubt.label()).collect(),
+            down: doubts.iter().any(|doubt| doubt.is_down()),
         };
         self.0.iter().map(row).collect()
+    }
+
+    /// Like [`labels`](Self::labels), followed by those of a report's `brokers` that are not registered.
+    pub(crate) fn labels_with(&self, judge: &Judge<'_>, brokers: Vec<BrokerId>) -> Vec<DoubtfulBroker> {
+        let mut labels = self.labels();
+        for broker in BrokerIndex::of(brokers).ids().iter().copied() {
+            if judge.broker(broker).is_none() {
+                labels.push(DoubtfulBroker { broker, reasons: ["not registered"].into(), down: true });
+            }
+        }
+        labels
     }
 }
 

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerChange, BrokerDisk, BrokerLoad, Cause, Counts, DiffSummary, Finding, Judge, NotChecked,
-        Overview, Verdict,
+        BrokerChange, BrokerDisk, BrokerIndex, BrokerLoad, Cause, Counts, DiffSummary, DoubtfulBroker,
+        Finding, Judge, NotChecked, Overview, Verdict,
     },
     cluster::{Broker, BrokerId},
     state::{PlacementDetails, Plan, PlanGoal},
@@ -81,8 +81,11 @@ pub struct Reassigned {
     pub goal: Option<PlanGoal>,
     /// What the plan changes, costs and risks, in words.
     pub overview: Overview,
-    /// The brokers of `brokers` with their racks and pods, and their load after the plan.
+    /// The rack, the pod and the load after the plan of each broker in the cluster or the assignment, sorted by id.
     pub load: Vec<BrokerLoad>,
+    /// The brokers that are down, or that planners avoid for another reason, before the plan. Omitted if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub doubtful: Vec<DoubtfulBroker>,
     /// The first reason for which partitions miss the goal, for an audit that tries the plan.
     #[serde(skip)]
     pub(crate) obstacle: Option<String>,
@@ -95,13 +98,17 @@ impl Reassigned {
         self.goal.clone().unwrap_or_default().into()
     }
 
-    /// Derives `load` from `brokers`.
+    /// Derives `load` from `brokers`, which leaves out the brokers that stay empty.
     pub(crate) fn add_load(&mut self, judge: &Judge<'_>) {
-        for change in &self.brokers {
-            let mut load =
-                BrokerLoad::new(judge.broker(change.broker).unwrap_or(&Broker::new(change.broker)));
-            load.preferred_leaders = change.preferred_leaders_after;
-            load.replicas = change.replicas_after;
+        let registered = judge.cluster().brokers().iter().map(|broker| broker.id);
+        for id in BrokerIndex::new(registered.chain(self.brokers.iter().map(|it| it.broker))).ids() {
+            let mut load = BrokerLoad::new(judge.broker(*id).unwrap_or(&Broker::new(*id)));
+            if let Some(change) =
+                self.brokers.binary_search_by_key(id, |it| it.broker).ok().and_then(|at| self.brokers.get(at))
+            {
+                load.preferred_leaders = change.preferred_leaders_after;
+                load.replicas = change.replicas_after;
+            }
             self.load.push(load);
         }
     }

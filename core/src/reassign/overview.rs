@@ -8,7 +8,10 @@ use super::{
     input::PlanInput,
 };
 use crate::{
-    analysis::{Doubt, Doubts, FindingCode, Judge, Overview, OverviewLine, PlanEffect, Problems, Severity},
+    analysis::{
+        Description, Doubt, Doubts, FindingCode, Judge, Overview, OverviewLine, PlanEffect, Problems,
+        Severity,
+    },
     error::{count_of, joined, named},
     placement::RULE_TOPIC,
     state::missing,
@@ -27,6 +30,7 @@ impl Reassigned {
         let mut parts = Vec::new();
         let writes = input.sizes.rates.as_deref().map(OverviewLine::write_rates);
         let mut lines = Vec::new();
+        let mut figures = Vec::new();
         if self.plan.entries.is_empty() {
             if let Some(reason) = self.why_no_plan() {
                 parts.push(reason);
@@ -53,7 +57,7 @@ impl Reassigned {
                 brokers: &self.brokers,
                 disks: &self.disks,
             };
-            lines = effect.lines();
+            Description { lines, figures } = effect.describe();
             lines.extend(self.left_empty(input));
             lines.extend(self.doubtful(doubts));
             lines.extend(risks);
@@ -66,6 +70,7 @@ impl Reassigned {
             );
         }
         self.overview = Overview::new(parts.join("; "), lines, self.not_checked.clone(), problems);
+        self.overview.figures = figures;
     }
 
     /// Names the brokers that a whole plan was to fill, and leaves without a replica.

@@ -11,6 +11,7 @@ from .common import (
     BrokerDisk,
     BrokerLoad,
     Cause,
+    DoubtfulBroker,
     Finding,
     NotChecked,
     Note,
@@ -63,6 +64,8 @@ class Audit(Answer):
     """The worst failure of one rack, or `None` if racks are unknown or ignored."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
+    doubtful: Rows[DoubtfulBroker] = NO_ROWS
+    """The brokers that are down, or that planners avoid for another reason. Omitted if there are none."""
 
 
 @with_added_fields

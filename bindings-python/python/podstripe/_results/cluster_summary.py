@@ -3,11 +3,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
-from .._keyed import with_key
+from .._answer import NO_ROWS, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Broker
 from .common import (
+    DoubtfulBroker,
     Note,
     Settings,
 )
@@ -41,15 +41,3 @@ class ClusterSummary(Answer):
     """How the pods or rules in use differ from the published ones, or `None` if they agree or none are known."""
     doubtful: Rows[DoubtfulBroker] = NO_ROWS
     """The brokers that get replicas or leadership only if no other will do, sorted by id."""
-
-
-@with_added_fields
-@with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class DoubtfulBroker(Record):
-    """A broker that gets replicas or leadership only if no other will do."""
-
-    broker: int
-    """The broker id."""
-    reasons: tuple[str, ...]
-    """The reasons, as labels for people, such as `suspect` or `too full`."""

@@ -375,11 +375,15 @@ class Overview(_Text, Record):
     headline: str
     """The answer in one line."""
     lines: Rows[OverviewLine]
-    """The main figures."""
+    """The main facts, each in a sentence."""
     not_checked: Rows[NotChecked]
     """The skipped checks that no line mentions."""
     text: str
-    """All of the above as plain text, with one line for each cause of findings. It has at most 40 lines and 10 kB."""
+    """The headline, the lines, the risks and the skipped checks as plain text. It has at most 40 lines and 10 kB."""
+    risks: Rows[OverviewRisk] = NO_ROWS
+    """One entry for each cause of findings, the most severe first."""
+    figures: Rows[OverviewFigure] = NO_ROWS
+    """A few short figures to show in large type. Only an audit, and a plan that changes something, have them."""
 
 
 @with_added_fields
@@ -405,7 +409,7 @@ class Remedy(_SnakeCaseCall, Record):
 @with_added_fields
 @dataclass(frozen=True, repr=False, slots=True)
 class OverviewLine(Record):
-    """One figure of an overview."""
+    """One line of an overview."""
 
     label: str
     """What the line is about, such as `fullest disk`."""
@@ -415,6 +419,39 @@ class OverviewLine(Record):
     """How much attention the figure needs, or `None` if it needs none."""
     bytes: int | None = None
     """The exact value of the rounded size that ends the text, or `None` if it ends otherwise."""
+
+
+@with_added_fields
+@with_key
+@dataclass(frozen=True, repr=False, slots=True)
+class OverviewRisk(Record):
+    """All findings with one cause, in one sentence."""
+
+    code: FindingCode
+    """The code of the cause, or of the findings if they have none."""
+    severity: Severity
+    """The highest severity among the findings."""
+    message: str
+    """What is wrong."""
+    advice: str | None
+    """The recommended action, or `None` if none is known to work."""
+
+
+@with_added_fields
+@dataclass(frozen=True, repr=False, slots=True)
+class OverviewFigure(Record):
+    """A short figure, such as `1.2 TB` of data to copy."""
+
+    label: str
+    """What the figure measures, such as `data to copy`."""
+    value: str | None
+    """The figure with its unit, or `None` if it is unknown. For a plan, this is the value afterwards."""
+    before: str | None
+    """The value before the plan, or `None` if the plan does not change it."""
+    detail: str
+    """A few words that qualify the figure, or say what an unknown one needs."""
+    severity: Severity | None
+    """How much attention the figure needs, or `None` if it needs none."""
 
 
 @with_added_fields
@@ -464,6 +501,20 @@ class BrokerChange(Record):
     """Number of replicas before the change."""
     replicas_after: int
     """Number of replicas after the change."""
+
+
+@with_added_fields
+@with_key
+@dataclass(frozen=True, repr=False, slots=True)
+class DoubtfulBroker(Record):
+    """A broker that gets replicas or leadership only if no other will do."""
+
+    broker: int
+    """The broker id."""
+    reasons: tuple[str, ...]
+    """The reasons, as labels for people, such as `suspect` or `too full`."""
+    down: bool
+    """Whether it serves no replicas, because it is stopped, is shutting down or has no working disk."""
 
 
 @with_added_fields

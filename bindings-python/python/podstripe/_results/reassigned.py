@@ -14,6 +14,7 @@ from .common import (
     BrokerLoad,
     Cause,
     DiffSummary,
+    DoubtfulBroker,
     Finding,
     NotChecked,
     Note,
@@ -68,7 +69,10 @@ class Reassigned(WithPlan, Answer):
     overview: Overview = NOT_SET
     """What the plan changes, costs and risks, in words."""
     load: Rows[BrokerLoad] = NOT_SET
-    """The brokers of `brokers` with their racks and pods, and their load after the plan."""
+    """The rack, the pod and the load after the plan of each broker in the cluster or the assignment, sorted by id."""
+    doubtful: Rows[DoubtfulBroker] = NO_ROWS
+    """The brokers that are down, or that planners avoid for another reason, before the plan. Omitted if there are
+    none."""
 
 
 @with_added_fields

@@ -11,6 +11,7 @@ from .common import (
     BrokerDisk,
     BrokerLoad,
     Cause,
+    DoubtfulBroker,
     Finding,
     NotChecked,
     Note,
@@ -47,3 +48,6 @@ class Validation(Answer):
     """The load on each broker that has replicas, before and after the plan. Empty without the current assignment."""
     overview: Overview = NOT_SET
     """The verdict, and what the plan changes and costs, in words."""
+    doubtful: Rows[DoubtfulBroker] = NO_ROWS
+    """The brokers that are down, or that planners avoid for another reason, before the plan. Omitted if there are
+    none."""

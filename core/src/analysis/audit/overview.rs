@@ -1,17 +1,26 @@
-//! The lines of a health check, and the headline above them.
+//! The lines and figures of a health check, and the headline above them.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
-use super::{failures::WorstFailure, leaders::TOO_BUSY, result::Audit};
+use super::{failures::WorstFailure, health::Health, leaders::TOO_BUSY, result::Audit};
 use crate::{
     analysis::{
-        FindingCode, NotChecked, Overview, OverviewLine, Problems, Severity, fair_share::tolerance::FAIR,
-        overview::costs::known_disks, percent_tenths, size_text,
+        FindingCode, NotChecked, Overview, OverviewFigure, OverviewLine, Problems, Severity,
+        fair_share::tolerance::FAIR,
+        overview::disks::{fullest_disk_detail, known_disks},
+        percent_tenths, size_text,
     },
     error::{count_of, joined},
     state::WriteRates,
     value::brief,
 };
+
+const TROUBLES: [FindingCode; 3] =
+    [FindingCode::OfflinePartition, FindingCode::UnderMinIsr, FindingCode::UnderReplicated];
 
 impl Audit {
     /// Writes the overview, once the findings and causes are complete.
@@ -36,6 +45,37 @@ impl Audit {
             !is_stated && (*check != NotChecked::CAPACITY || self.fullest_disk.is_some())
         });
         self.overview = Overview::new(headline, lines, not_checked, problems);
+        self.overview.figures = self.figures();
+    }
+
+    fn figures(&self) -> Vec<OverviewFigure> {
+        let Health { partitions, offline, under_replicated, .. } = self.health;
+        let in_state = |label, count: Option<u64>, codes| match count {
+            Some(count) => {
+                let detail = format!("of {}", count_of("partition", partitions));
+                OverviewFigure::new(label, Some(count.to_string()), detail).marked(self.severity(codes))
+            }
+            None => OverviewFigure::new(label, None, "needs leaders and ISRs"),
+        };
+        let disk = match &self.fullest_disk {
+            Some(disk) => {
+                let detail = fullest_disk_detail(disk.broker, &self.disks, self.load.len());
+                OverviewFigure::new("fullest disk", Some(format!("{}%", disk.percent)), detail)
+            }
+            None => OverviewFigure::new("fullest disk", None, "needs disk sizes"),
+        };
+        let mut figures = Vec::from([
+            in_state("offline", offline, &[FindingCode::OfflinePartition][..]),
+            in_state("under-replicated", under_replicated, &TROUBLES),
+            disk.marked(self.disk_line().severity),
+        ]);
+        if let Some(leader) = &self.busiest_leader {
+            let detail = format!("{}, on broker {}", leader.average(), leader.broker);
+            let figure =
+                OverviewFigure::new("busiest leader", Some(format!("{}×", leader.times_mean())), detail);
+            figures.push(figure.marked(self.leader_line().severity));
+        }
+        figures
     }
 
     /// Returns the number of findings with a code.
@@ -51,8 +91,6 @@ impl Audit {
     }
 
     fn availability(&self) -> OverviewLine {
-        const TROUBLES: [FindingCode; 3] =
-            [FindingCode::OfflinePartition, FindingCode::UnderMinIsr, FindingCode::UnderReplicated];
         let all = count_of("partition", self.health.partitions);
         let mut parts = Vec::new();
         for (code, state) in

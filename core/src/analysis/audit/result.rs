@@ -6,8 +6,8 @@ use serde::Serialize;
 use super::{failures::WorstFailure, health::Health, isolation::Isolation, leaders::BusiestLeader};
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Counts, Finding, FullestDirectory, NotChecked, Overview, SetBalance,
-        Verdict,
+        BrokerDisk, BrokerLoad, Cause, Counts, DoubtfulBroker, Finding, FullestDirectory, NotChecked,
+        Overview, SetBalance, Verdict,
     },
     value::Note,
 };
@@ -84,4 +84,7 @@ pub struct Audit {
     pub worst_rack_failure: Option<WorstFailure>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
+    /// The brokers that are down, or that planners avoid for another reason. Omitted if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub doubtful: Vec<DoubtfulBroker>,
 }

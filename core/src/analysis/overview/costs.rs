@@ -1,13 +1,14 @@
 //! The lines about costs and load that several results have.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{format, vec::Vec};
 
 use super::{
-    summary::OverviewLine,
-    units::{duration_text, percent_tenths, size_text},
+    disks::{FullestDisks, known_disks},
+    line::OverviewLine,
+    units::{duration_text, size_text},
 };
 use crate::{
-    analysis::{BrokerDisk, Severity, storage::current_use::HIGH_PERCENT},
+    analysis::{BrokerDisk, Severity},
     error::{count_of, joined, named},
     state::WriteRates,
     value::Decimal,
@@ -56,29 +57,23 @@ impl OverviewLine {
 
     /// Returns the line for the fullest disk before, during and after a plan, if that changes.
     pub(crate) fn fullest_disk(disks: &[BrokerDisk]) -> Option<Self> {
-        let fullest = |percent: fn(&BrokerDisk) -> Option<&String>| {
-            let known = disks.iter().rev().filter_map(|disk| Some((disk.broker, percent(disk)?)));
-            known.max_by_key(|(_, percent)| percent_tenths(percent))
-        };
-        let is_unknown = |disk: &BrokerDisk| disk.capacity.is_some() && disk.percent_after.is_none();
-        if disks.iter().any(is_unknown) || disks.iter().all(|it| it.bytes_after == Some(it.bytes_before)) {
+        if disks.iter().all(|it| it.bytes_after == Some(it.bytes_before)) {
             return None;
         }
-        let (broker_before, before) = fullest(|disk| disk.percent_before.as_ref())?;
-        let (broker, after) = fullest(|disk| disk.percent_after.as_ref())?;
-        let (peak_broker, peak) = fullest(|disk| disk.percent_peak.as_ref())?;
-        let has_peak = percent_tenths(peak) >= percent_tenths(before).max(percent_tenths(after)) + 10;
-        if before == after && !has_peak {
+        let fullest = FullestDisks::of(disks)?;
+        let FullestDisks { before, peak, after } = fullest;
+        if before.percent == after.percent && !fullest.has_peak() {
             return None;
         }
-        let mut text =
-            format!("{before}% now (broker {broker_before}), and {after}% afterwards (broker {broker})");
-        if has_peak {
-            text = format!("{text}; up to {peak}% during the copy (broker {peak_broker})");
+        let mut text = format!(
+            "{}% now (broker {}), and {}% afterwards (broker {})",
+            before.percent, before.broker, after.percent, after.broker
+        );
+        if fullest.has_peak() {
+            text = format!("{text}; up to {}% during the copy (broker {})", peak.percent, peak.broker);
         }
         text += &known_disks(disks);
-        let is_high = percent_tenths(peak) > percent_tenths(before).max(i128::from(HIGH_PERCENT) * 10);
-        Some(Self::new("fullest disk", text).marked(is_high.then_some(Severity::Info)))
+        Some(Self::new("fullest disk", text).marked(fullest.severity()))
     }
 
     /// Returns the line for removed replicas. One that moves is removed too, so only a surplus counts.
@@ -108,13 +103,4 @@ impl OverviewLine {
         let text = format!("{} {get} another preferred leader", count_of("partition", count));
         (count > 0).then(|| Self::new("leaders", text))
     }
-}
-
-/// Returns the remark that a figure about disks leaves some out, or an empty string if it does not.
-pub(crate) fn known_disks(disks: &[BrokerDisk]) -> String {
-    let known = disks.iter().filter(|disk| disk.capacity.is_some()).count();
-    if known == disks.len() {
-        return String::new();
-    }
-    format!("; the disk size is known for only {known} of {}", count_of("broker", disks.len()))
 }

@@ -42,8 +42,14 @@ impl Diff {
             not_checked.push(NotChecked::FINISHING);
         }
         let problems = Problems { findings: &self.findings, causes: &[] };
-        let remarks = [problems.lines(), Overview::note_lines(&self.notes)].concat();
-        self.overview = Overview::with_remarks(problems.after(self.counts()), lines, not_checked, &remarks);
+        let headline = problems.after(self.counts());
+        self.overview = Overview::with_risks(
+            headline,
+            lines,
+            not_checked,
+            problems.risks(),
+            &Overview::note_lines(&self.notes),
+        );
     }
 
     /// Returns the counts as a sentence, without those that are zero.

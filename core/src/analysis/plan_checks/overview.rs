@@ -1,15 +1,21 @@
-//! The lines that say what a plan changes and costs. The planners and `validate` share them.
+//! The lines and figures that say what a plan changes and costs. The planners and `validate` share them.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
 use super::diff::{BrokerChange, DiffSummary};
 use crate::{
     analysis::{
-        BrokerDisk, BusiestLeader, Coordinates, Judge, Leadership, OverviewLine, Severity, Sizes, Topics,
+        BrokerDisk, BusiestLeader, Coordinates, Judge, Leadership, OverviewFigure, OverviewLine, Severity,
+        Sizes, Topics,
         audit::leaders::TOO_BUSY,
         fair_share::tolerance::{FAIR, FAR_ABOVE, tiny_bytes},
         leader_of, located, percent_tenths,
         redundancy::added_rack_outage,
+        size_text,
     },
     cluster::BrokerId,
     error::{count_of, named},
@@ -34,6 +40,21 @@ pub(crate) struct PlanEffect<'a> {
     pub(crate) disks: &'a [BrokerDisk],
 }
 
+/// What a plan changes and costs.
+#[derive(Default)]
+pub(crate) struct Description {
+    pub(crate) lines: Vec<OverviewLine>,
+    pub(crate) figures: Vec<OverviewFigure>,
+}
+
+/// The size of the replicas that a plan copies.
+#[derive(Clone, Copy)]
+struct CopySize {
+    /// The sum of the known sizes, or `None` if there are none.
+    bytes: Option<i128>,
+    lacks_sizes: bool,
+}
+
 /// The load of a broker that has replicas after a plan: its bytes, or else its replicas.
 struct Growth<'a> {
     broker: BrokerId,
@@ -45,11 +66,12 @@ struct Growth<'a> {
 }
 
 impl PlanEffect<'_> {
-    /// Returns the lines, without those that would report no change.
-    pub(crate) fn lines(&self) -> Vec<OverviewLine> {
+    /// Returns the figures and the lines, without the lines that would report no change.
+    pub(crate) fn describe(&self) -> Description {
         let topics = Topics::named_in(self.rows, Some(self.current));
-        [
-            self.copies(&topics),
+        let size = self.copy_size(&topics);
+        let lines = [
+            self.copies(size),
             OverviewLine::removals(self.summary.replicas_removed, self.summary.replicas_added),
             self.leaders(&topics),
             self.coordinators(&topics),
@@ -57,10 +79,8 @@ impl PlanEffect<'_> {
             OverviewLine::fullest_disk(self.disks),
             self.side_effect(),
             self.rack_failure(&topics),
-        ]
-        .into_iter()
-        .flatten()
-        .collect()
+        ];
+        Description { lines: lines.into_iter().flatten().collect(), figures: self.figures(size) }
     }
 
     /// A drain also reorders the partitions that it moves, so more leaders change than its brokers had.
@@ -98,7 +118,7 @@ impl PlanEffect<'_> {
         )
     }
 
-    fn copies(&self, topics: &Topics<'_>) -> Option<OverviewLine> {
+    fn copies(&self, size: CopySize) -> Option<OverviewLine> {
         let added = self.summary.replicas_added;
         if added == 0 {
             return (self.summary.partitions_order_only > 0)
@@ -110,18 +130,55 @@ impl PlanEffect<'_> {
                 })
                 .filter(|_| self.summary.replicas_removed == 0);
         }
-        let mut bytes = None;
-        let mut unknown = 0;
+        Some(OverviewLine::copies(&count_of("replica", added), size.bytes.map(Into::into), size.lacks_sizes))
+    }
+
+    fn copy_size(&self, topics: &Topics<'_>) -> CopySize {
+        let mut total = CopySize { bytes: None, lacks_sizes: false };
         for row in self.rows {
             let Some((topic, now)) = located(topics, row) else { continue };
             let copies = missing(row.replicas, &now.target()).len();
             match self.sizes.of(topic).partition(now) {
                 _ if copies == 0 => {}
-                Some(size) => *bytes.get_or_insert(0) += i128::from(size) * copies as i128,
-                None => unknown += 1,
+                Some(size) => *total.bytes.get_or_insert(0) += i128::from(size) * copies as i128,
+                None => total.lacks_sizes = true,
             }
         }
-        Some(OverviewLine::copies(&count_of("replica", added), bytes.map(Into::into), unknown > 0))
+        total
+    }
+
+    /// Returns the figures, or none if no existing partition changes.
+    fn figures(&self, size: CopySize) -> Vec<OverviewFigure> {
+        let DiffSummary { partitions, unchanged, replicas_added, preferred_leader_changes, .. } =
+            *self.summary;
+        if partitions == unchanged {
+            return Vec::new();
+        }
+        let all: usize = self.current.topics.iter().map(|topic| topic.partitions.len()).sum();
+        let replicas = count_of("replica", replicas_added);
+        let (copied, detail) = match size.bytes.map(size_text) {
+            _ if replicas_added == 0 => (Some("none".into()), "no replica is added".into()),
+            None => (None, format!("{replicas} of unknown size")),
+            Some(text) if size.lacks_sizes => {
+                (Some(format!("≥ {text}")), format!("{replicas}, some of unknown size"))
+            }
+            Some(text) => (Some(text), replicas),
+        };
+        let brokers = self.judge.cluster().brokers().len();
+        Vec::from([
+            OverviewFigure::new(
+                "partitions changed",
+                Some((partitions - unchanged).to_string()),
+                format!("of {all}"),
+            ),
+            OverviewFigure::new("data to copy", copied, detail),
+            OverviewFigure::new(
+                "leader changes",
+                Some(preferred_leader_changes.to_string()),
+                "preferred leaders",
+            ),
+            OverviewFigure::fullest_disk(self.disks, brokers),
+        ])
     }
 
     /// Returns the effect of a plan that only changes leaders, or with write rates of any plan. A drain gets the line

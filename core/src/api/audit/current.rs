@@ -60,6 +60,10 @@ impl ClusterModel<'_> {
         let mut audit = self.inspect(options)?;
         self.verify_remedies(&mut audit, options);
         audit.summarize(self.write_rates());
+        let brokers = audit.load.iter().map(|it| it.broker).collect();
+        audit.doubtful = self
+            .cluster
+            .judged(|judge| Ok(self.doubts(judge, options.max_disk_percent).labels_with(judge, brokers)))?;
         Ok(audit)
     }
 

@@ -5,9 +5,10 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerChange, BrokerDisk, BrokerLoad, COMFORTABLE_PERCENT, Cause, Consent, Counts, Diff, DiskLimits,
-        DiskUse, Finding, InputFindings, KafkaVersion, Known, NotChecked, Overview, PlanEffect, Problems,
-        Proposal, Purpose, Review, Topics, Verdict, located, other_rule, plan_totals,
+        BrokerChange, BrokerDisk, BrokerLoad, COMFORTABLE_PERCENT, Cause, Consent, Counts, Description, Diff,
+        DiskLimits, DiskUse, DoubtfulBroker, Finding, InputFindings, KafkaVersion, Known, NotChecked,
+        Overview, PlanEffect, Problems, Proposal, Purpose, Review, Topics, Verdict, located, other_rule,
+        plan_totals,
     },
     api::{
         model::{
@@ -127,6 +128,10 @@ impl ClusterModel<'_> {
             validation.notes.extend(exists_note(moved.map(|row| row.topic).collect::<BTreeSet<_>>()));
         }
         self.summarize(&rows, details, creates, &mut validation)?;
+        let hosts = validation.brokers.iter().map(|it| it.broker);
+        let brokers = hosts.chain(validation.load.iter().map(|it| it.broker)).collect();
+        validation.doubtful =
+            self.cluster.judged(|judge| Ok(self.doubts(judge, limit).labels_with(judge, brokers)))?;
         Ok(validation)
     }
 
@@ -140,9 +145,9 @@ impl ClusterModel<'_> {
     ) -> Result<(), Error> {
         let noun = if creates && details.is_creation { "placement" } else { "plan" };
         let mut subject = format!("the {noun} has {}", count_of("partition", rows.len()));
-        let mut lines = Vec::new();
+        let mut description = Description::default();
         if let Some(current) = self.topics().filter(|_| !self.scope.has_implied_topics) {
-            lines = self.cluster.judged(|judge| {
+            description = self.cluster.judged(|judge| {
                 let Diff { summary, brokers, .. } = plan_totals(rows, current);
                 validation.brokers = brokers;
                 if summary.only_after == 0 {
@@ -162,9 +167,10 @@ impl ClusterModel<'_> {
                     brokers: &validation.brokers,
                     disks: &validation.disks,
                 };
-                Ok(effect.lines())
+                Ok(effect.describe())
             })?;
         }
+        let Description { lines, figures } = description;
         let problems = Problems { findings: &validation.findings, causes: &validation.causes };
         validation.overview = Overview::new(
             problems.verdict(&subject, &lines),
@@ -172,6 +178,7 @@ impl ClusterModel<'_> {
             validation.not_checked.clone(),
             problems,
         );
+        validation.overview.figures = figures;
         Ok(())
     }
 
@@ -311,6 +318,9 @@ pub struct Validation {
     pub brokers: Vec<BrokerChange>,
     /// The verdict, and what the plan changes and costs, in words.
     pub overview: Overview,
+    /// The brokers that are down, or that planners avoid for another reason, before the plan. Omitted if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub doubtful: Vec<DoubtfulBroker>,
 }
 
 /// Checks a plan.

@@ -39,9 +39,10 @@ impl Batches {
             );
         }
         let problems = Problems { findings: &self.findings, causes: &self.causes };
-        let remarks = [problems.lines(), Overview::note_lines(&self.notes)].concat();
+        let headline = problems.after(subject);
+        let notes = Overview::note_lines(&self.notes);
         self.overview =
-            Overview::with_remarks(problems.after(subject), lines, self.not_checked.clone(), &remarks);
+            Overview::with_risks(headline, lines, self.not_checked.clone(), problems.risks(), &notes);
     }
 }
 

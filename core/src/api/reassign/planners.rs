@@ -319,8 +319,10 @@ impl ClusterModel<'_> {
         self.cluster.judged(|judge| {
             let is_isolating = task.goal == Goal::Isolate && !planned.plan.entries.is_empty();
             let risks = if is_isolating { self.pod_risks(judge)? } else { Vec::new() };
-            planned.summarize(judge, &input, &self.doubts(judge, task.max_disk_percent), risks);
+            let doubts = self.doubts(judge, task.max_disk_percent);
+            planned.summarize(judge, &input, &doubts, risks);
             planned.add_load(judge);
+            planned.doubtful = doubts.labels_with(judge, planned.load.iter().map(|it| it.broker).collect());
             Ok(planned)
         })
     }

@@ -15,13 +15,13 @@ impl Generated {
         let subject = format!("plan for {}{seed}", count_of("partition", self.planned().len()));
         let line = OverviewLine::new("placement", "ignores where replicas are now; rebalance copies less");
         let problems = Problems { findings: &self.findings, causes: &self.causes };
-        let mut remarks = problems.lines();
-        remarks.extend(self.warnings.iter().map(|warning| format!("warning: {}", warning.message)));
+        let mut remarks: Vec<_> = self.warnings.iter().map(|it| format!("warning: {}", it.message)).collect();
         remarks.extend(Overview::note_lines(&self.notes));
-        self.overview = Overview::with_remarks(
+        self.overview = Overview::with_risks(
             problems.after(subject),
             Vec::from([line]),
             self.not_checked.clone(),
+            problems.risks(),
             &remarks,
         );
     }
