@@ -4,6 +4,10 @@ export { columnsOfPlaced, columnsOfRows, type Columns, type Grid } from "./grid.
 export { inRows } from "./in-rows.js";
 export { MOST as MOST_ROWS, linesOf, nameOf, wordOf, type Line } from "./lines.js";
 export { memo } from "./memo.js";
+export { withoutUnshown } from "./plan/result.js";
+export { isDown } from "./plan/rows.js";
+export { NO_POD, podColours } from "./pod-colours.js";
 export { reachOf, type Reach } from "./reach.js";
 export { alreadyDown, ofPod, outagesOf, withoutBroken, type Outages } from "./sentence.js";
+export { sizeOf } from "./sizes.js";
 export { count, counted } from "./words.js";

@@ -1,6 +1,7 @@
-// The types of `podstripe-elements/react`: the package, plus a component and the element's JSX props for React 19.
+// The types of `podstripe-elements/react`: the package, plus a component and JSX props for each element, for React 19.
 import type { DetailedHTMLProps, HTMLAttributes, ReactElement } from "react";
 import type { PodstripePlacement, PodstripePlacementEventMap } from "./index.js";
+import type { PodstripePlan, PodstripePlanEventMap } from "./plan.js";
 
 export * from "./index.js";
 
@@ -15,10 +16,22 @@ export type PodstripePlacementProps = DetailedHTMLProps<HTMLAttributes<Podstripe
 /** Renders `<podstripe-placement>`. Unlike the tag, it also receives its props after server rendering. */
 export function PlacementDiagram(props: PodstripePlacementProps): ReactElement;
 
+type PlanProperty = "result" | "brokers" | "placement" | "pod" | "selected" | "selectedLabel" | "groupBy" | "only";
+
+export type PodstripePlanProps = DetailedHTMLProps<HTMLAttributes<PodstripePlan>, PodstripePlan> & {
+  [Name in PlanProperty]?: PodstripePlan[Name];
+} & {
+  [Name in "selected" | "inspected" as `on${Name}`]?: ((event: PodstripePlanEventMap[Name]) => void) | undefined;
+};
+
+/** Renders `<podstripe-plan>`. Unlike the tag, it also receives its props after server rendering. */
+export function PlanView(props: PodstripePlanProps): ReactElement;
+
 declare module "react" {
   namespace JSX {
     interface IntrinsicElements {
       "podstripe-placement": PodstripePlacementProps;
+      "podstripe-plan": PodstripePlanProps;
     }
   }
 }

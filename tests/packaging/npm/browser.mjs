@@ -10,8 +10,8 @@ const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? 
 after(() => browser.close());
 
 /** Returns the result of `use` on a directly loaded page, if nothing complains there. */
-export async function visit(address, use) {
-  const page = await browser.newPage();
+export async function visit(address, use, options) {
+  const page = await browser.newPage(options);
   const complaints = [];
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("console", (message) => ["error", "warning"].includes(message.type()) && complaints.push(message.text()));

@@ -1,19 +1,24 @@
 // W01: the installed packages in Next.js, built by webpack and by Turbopack: a route, a page, and the native addon in a route. What
 // runs is the standalone server, where nothing of the project is near.
 import assert from "node:assert/strict";
-import { cp, rm, writeFile } from "node:fs/promises";
+import { once } from "node:events";
+import { cp, mkdir, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
-import { test } from "node:test";
+import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { transform } from "esbuild";
 
+import { largeCluster } from "../../js/large-cluster.mjs";
 import { outcomeOf, visit } from "./browser.mjs";
 import { serve } from "./server.mjs";
 import { ADDON, example, framework, placedByNode, run, temporary, tool, unpackInto } from "./setup.mjs";
 
 const folder = await framework("next", "podstripe", "podstripe-node", ADDON);
 const expected = await placedByNode(folder);
+const podstripe = createRequire(join(folder, "index.js"))("podstripe");
 const own = relative(dirname(fileURLToPath(import.meta.url)), folder);
 
 await unpackInto(folder, "podstripe-elements");
@@ -21,6 +26,36 @@ for (const name of ["podstripe", "podstripe-elements"]) {
   // readme.test.mjs checks the types.
   const { code } = await transform(await example(folder, name, "tsx"), { loader: "tsx", jsx: "preserve" });
   await writeFile(join(folder, `app/diagram/${name}.jsx`), code);
+}
+
+// The README's drain preview is a server component, which fetches from a console's backend.
+const { brokers, topics } = JSON.parse(largeCluster(podstripe.place, { brokers: 6, topics: 5 }));
+const backend = createServer(({ url }, response) =>
+  response.end(JSON.stringify(url === "/brokers" ? brokers : topics)),
+);
+await once(backend.listen(0, "127.0.0.1"), "listening");
+after(() => backend.close());
+const recipe = await example(folder, "podstripe-elements", "tsx", "PlanView");
+const local = recipe.replace("http://localhost:8080/api", `http://127.0.0.1:${backend.address().port}`);
+await mkdir(join(folder, "app/plan"));
+await writeFile(join(folder, "app/plan/page.jsx"), (await transform(local, { loader: "tsx", jsx: "preserve" })).code);
+
+async function checkPlan(address) {
+  assert.ok(recipe.trim().split("\n").length <= 10);
+  const { headline } = podstripe.load([brokers, topics]).drain(3).overview;
+  const served = await (await fetch(address)).text();
+  assert.ok(served.includes(`<podstripe-plan><p>${headline}</p>`), "the server renders the verdict");
+  assert.ok(!served.includes("rollback"), "the server does not send the moves");
+  await visit(address, async (page) => {
+    await page.getByRole("status").getByText(headline).waitFor();
+    await page.getByRole("button", { name: "broker 3" }).click();
+    await page.getByText(/replicas \d+ → 0/).waitFor();
+    const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+    assert.deepEqual(
+      loaded.filter((name) => name.endsWith(".wasm")),
+      [],
+    );
+  });
 }
 
 async function checkExamples(page) {
@@ -58,6 +93,7 @@ for (const bundler of ["--webpack", "--turbopack"]) {
     assert.equal(await outcomeOf(address), expected);
     assert.equal(await (await fetch(`${address}place`)).text(), expected);
     await visit(`${address}diagram`, checkExamples);
+    await checkPlan(`${address}plan`);
     const native = await fetch(`${address}native`);
     assert.deepEqual([await native.text(), native.headers.get("engine")], [expected, "native"]);
   });

@@ -68,4 +68,18 @@ test("the types of the element's events and props reject mistakes", () =>
     <podstripe-placement onbroken={({ detail }) => detail.topic} />;
     // @ts-expect-error
     blastRadius({ current: "text" });`,
+    `import type { Cluster } from "podstripe";
+    import { PlanView } from "podstripe-elements/react";
+
+    declare const cluster: Cluster;
+    const element = document.createElement("podstripe-plan");
+    for (const result of [cluster.audit(), cluster.validate(cluster.fix()), cluster.place([]), null]) element.result = result;
+    element.addEventListener("selected", ({ detail }) => detail.broker.toFixed());
+    <PlanView result={cluster.isolate()} selected={[1]} onselected={({ detail }) => detail.rack?.length} />;
+    // @ts-expect-error
+    element.result = cluster.drain(3).plan;
+    // @ts-expect-error
+    element.result = cluster;
+    // @ts-expect-error
+    <PlanView only="risks" />;`,
   ]));

@@ -87,10 +87,11 @@ export async function unpackInto(root, ...names) {
   return root;
 }
 
-/** Returns the first code block in this language from the README of an installed package. */
-export async function example(folder, name, language) {
+/** Returns the first code block in this language that contains `text`, from the README of an installed package. */
+export async function example(folder, name, language, text = "") {
   const readme = await readFile(join(folder, "node_modules", name, "README.md"), "utf8");
-  return readme.match(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s"))[1];
+  const blocks = readme.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "gs"));
+  return Array.from(blocks, ([, code]) => code).find((code) => code.includes(text));
 }
 
 /** What Node places there: the text that all others are held to. */

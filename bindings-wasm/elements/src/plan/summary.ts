@@ -1,0 +1,114 @@
+// Shows a result's overview: its verdict, its figures and its risks. Core has written every sentence.
+import { html, nothing, type TemplateResult } from "lit";
+import type { OverviewFigure, OverviewLine } from "podstripe";
+import { counted } from "../words.js";
+import type { PlanResult } from "./result.js";
+
+/** The kinds of entries in the list of risks, the most important first. Each has a word and a sign. */
+const KINDS = {
+  error: { word: "Error", sign: "×" },
+  warning: { word: "Warning", sign: "!" },
+  unknown: { word: "Not checked", sign: "?" },
+  info: { word: "Info", sign: "i" },
+  note: { word: "Note", sign: "i" },
+};
+type Kind = keyof typeof KINDS;
+
+interface Entry {
+  kind: Kind;
+  text: string;
+  advice?: string | null;
+}
+
+/** Beyond this many entries, infos and notes are folded. The other kinds never are. */
+const UNFOLDED = 5;
+
+/** Only for text that starts with a word of core. A message may start with a topic's name. */
+const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Returns whether a line is listed among the risks. An audit's errors and warnings are there already. */
+function isRisk({ severity }: OverviewLine, result: PlanResult): boolean {
+  return severity === "info" || (severity !== undefined && !("health" in result));
+}
+
+function entriesOf(result: PlanResult): Entry[] {
+  const { overview, notes = [] } = result;
+  const entries: Entry[] = [];
+  for (const { severity, message, advice } of overview?.risks ?? []) {
+    entries.push({ kind: severity, text: message, advice });
+  }
+  for (const { label, text, severity = "info" } of overview?.lines.filter((line) => isRisk(line, result)) ?? []) {
+    entries.push({ kind: severity, text: `${label}: ${text}` });
+  }
+  for (const { what, needs } of overview?.notChecked ?? []) {
+    entries.push({ kind: "unknown", text: `${what} (needs ${needs})` });
+  }
+  for (const { message } of notes) entries.push({ kind: "note", text: message });
+  const order = Object.keys(KINDS);
+  return entries.sort((left, right) => order.indexOf(left.kind) - order.indexOf(right.kind));
+}
+
+function verdictSign(result: PlanResult): unknown {
+  const worst = entriesOf(result)[0]?.kind;
+  if (worst === "error") return html`<span class="sign error" role="img" aria-label="Errors">×</span>`;
+  if (worst === "warning" || result.verdict === "findings") {
+    return html`<span class="sign warning" role="img" aria-label="Warnings">!</span>`;
+  }
+  return result.verdict === "fine" ? html`<span class="sign fine" role="img" aria-label="Fine">✓</span>` : nothing;
+}
+
+export function verdict(result: PlanResult): unknown {
+  if (!result.overview) return nothing;
+  return html`${verdictSign(result)}<span>${capitalized(result.overview.headline)}</span>`;
+}
+
+export function figures({ overview }: PlanResult): unknown {
+  if (!overview?.figures) return nothing;
+  const figure = ({ label, value, before, detail, severity }: OverviewFigure): TemplateResult =>
+    html`<div class=${severity ?? ""} part="figure">
+      <dt>${capitalized(label)}</dt>
+      <dd class="value">
+        ${before ? html`<span class="before">${before} →</span>` : nothing}
+        ${value ?? html`<span class="faint">unknown</span>`}
+      </dd>
+      <dd class="faint">${detail}</dd>
+    </div>`;
+  return html`<dl class="figures" part="figures">${overview.figures.map(figure)}</dl>`;
+}
+
+function entryList(entries: readonly Entry[]): unknown {
+  if (entries.length === 0) return nothing;
+  const item = ({ kind, text, advice }: Entry): TemplateResult =>
+    html`<li class=${kind}>
+      <span class="sign ${kind}" aria-hidden="true">${KINDS[kind].sign}</span>
+      <span
+        ><b>${KINDS[kind].word}</b>
+        ${text}${advice ? html`<span class="advice">${capitalized(advice)}</span>` : nothing}</span
+      >
+    </li>`;
+  return html`<ul>
+    ${entries.map(item)}
+  </ul>`;
+}
+
+export function risks(result: PlanResult): unknown {
+  const entries = entriesOf(result);
+  const shown = entries.filter(({ kind }, at) => at < UNFOLDED || (kind !== "info" && kind !== "note"));
+  const folded = entries.slice(shown.length);
+  const lines = result.overview?.lines.filter((line) => !isRisk(line, result)) ?? [];
+  if (entries.length + lines.length === 0) return nothing;
+  const fold = html`<details>
+    <summary>Details${folded.length > 0 ? ` and ${counted(folded.length, "more remark")}` : ""}</summary>
+    ${entryList(folded)}
+    <dl>
+      ${lines.map(
+        ({ label, text }) =>
+          html`<dt>${capitalized(label)}</dt>
+            <dd>${text}</dd>`,
+      )}
+    </dl>
+  </details>`;
+  return html`<div class="risks" part="risks">
+    ${entryList(shown)}${folded.length + lines.length > 0 ? fold : nothing}
+  </div>`;
+}
