@@ -80,7 +80,7 @@ test("from a selected broker to the preview of its drain: 60 brokers, 400 topics
   await drop(page, { "cluster.json": stock({ brokers: 60, topics: 400 }) });
   await task(page, "Drain");
   const times = [];
-  for (const broker of (await page.locator("cluster-map .rack button").all()).slice(0, 30)) {
+  for (const broker of (await page.locator("podstripe-plan .rack button").all()).slice(0, 30)) {
     const time = await broker.evaluate(async (own) => {
       const start = performance.now();
       own.click();

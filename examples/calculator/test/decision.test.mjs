@@ -33,7 +33,7 @@ test("V2: benefit, cost and risks need no scrolling on a laptop, and the rest is
   assert.ok(y + height <= LAPTOP.height - 100, `${y + height}`);
   assert.deepEqual(await page.locator(".tradeoff h3").allInnerTexts(), ["Benefit", "Cost", "Risks"]);
   assert.equal(await page.locator(".folded[open]").count(), 0);
-  assert.deepEqual((await page.locator("cluster-map .canary .id").allInnerTexts()).sort(), [..."123456"]);
+  assert.deepEqual((await page.locator("podstripe-plan .canary .id").allInnerTexts()).sort(), [..."123456"]);
   await close();
 });
 

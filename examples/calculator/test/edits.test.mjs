@@ -143,7 +143,7 @@ async function act(page, pick) {
   }
   const editsThrottle = action === "type" && THROTTLE in (await fieldsOf(page)) && pick([true, false, false]);
   if (!editsThrottle && (await isExporting(page))) await step(page, "2.");
-  const brokers = await page.locator("cluster-map [aria-pressed]").all();
+  const brokers = await page.locator("podstripe-plan [aria-pressed]").all();
   if (action === "broker" && brokers.length > 0) {
     await pick(brokers).click();
     return action;

@@ -234,7 +234,7 @@ test("a plan that fills disks is exported only after its errors are accepted", a
   const error = "15 brokers would run out of disk space";
   await step(page, "Review");
   assert.equal(await page.locator(".plan .findings .message", { hasText: error }).count(), 1);
-  assert.equal(await page.locator("cluster-map button.full").count(), 15);
+  assert.equal(await page.locator("podstripe-plan button.full").count(), 15);
 
   await step(page, "Export");
   await page.locator(".export").getByRole("alert").filter({ hasText: error }).waitFor();

@@ -148,7 +148,7 @@ export async function step(page, name) {
   const steps = page.getByRole("list", { name: "Steps" });
   await steps.or(page.locator(".tasks.asking")).waitFor();
   if ((await steps.count()) === 0) {
-    await page.locator("cluster-map").waitFor();
+    await page.locator("podstripe-plan").waitFor();
     // The button would also open step 2, which selects the recommendation.
     await page.locator("placement-calculator").evaluate((own, task) => own.change({ task }), TASK);
   }
@@ -166,7 +166,7 @@ export async function details(page) {
 
 /** Chooses what to do with the loaded cluster. */
 export async function task(page, name) {
-  await page.locator("cluster-map").waitFor();
+  await page.locator("podstripe-plan").waitFor();
   await page.getByRole("region", { name: "Tasks" }).getByRole("button", { name }).click();
   await settled(page);
 }

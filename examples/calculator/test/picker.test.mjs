@@ -22,7 +22,7 @@ test("V1: the picker has a button for each broker, and none for a rack", async (
 
 test("V1: a broker that is down is marked, and selecting it is reported", async () => {
   const { page, close } = await opened();
-  assert.deepEqual(await page.locator("cluster-map .down .id").allInnerTexts(), ["17"]);
+  assert.deepEqual(await page.locator("podstripe-plan .down .id").allInnerTexts(), ["17"]);
   await button(page, "broker 17 down in the canary pod").click();
   await page.getByRole("alert").getByText("Selected, but down: broker 17.").waitFor();
   await close();

@@ -1,5 +1,7 @@
 // The load of each broker, today and after a task's moves. Runs in a worker.
-import type { BrokerChange, BrokerDisk, Reassigned } from "podstripe";
+import type { Reassigned } from "podstripe";
+import { withoutUnshown } from "podstripe-elements/data";
+import type { PlanResult } from "podstripe-elements/plan";
 import type { Cluster, Text } from "../state.js";
 import { known } from "./inventory.js";
 import { emptyPlan, omissions } from "./omissions.js";
@@ -7,10 +9,7 @@ import { fewestMoves } from "./subject.js";
 
 /** The part of a plan that the headline and the picture show. It is ready before the plan's costs are. */
 export interface Effect {
-  load: BrokerChange[];
-  disks: BrokerDisk[];
-  /** The brokers whose disks the plan takes over their limit. */
-  overfull: number[];
+  result: PlanResult;
   /** Absent if the plan is empty. */
   summary?: Reassigned["summary"];
   /** The headline of the planner's overview. */
@@ -18,13 +17,9 @@ export interface Effect {
 }
 
 function effectOf(planned: Reassigned | undefined): Effect {
-  if (!planned) return { load: [], disks: [], overfull: [] };
+  if (!planned) return { result: { load: [] } };
   return {
-    load: planned.brokers,
-    disks: planned.disks,
-    overfull: planned.findings.flatMap(({ code, brokers = [] }) =>
-      code === "DISK_FULL" || code === "DISK_NEARLY_FULL" ? brokers : [],
-    ),
+    result: withoutUnshown(planned),
     summary: planned.plan.partitions.length > 0 ? planned.summary : undefined,
     headline: planned.overview.headline,
   };

@@ -7,7 +7,7 @@ import { chartStyles } from "./chart-styles.js";
 import { drawn } from "./drawn.js";
 import { breaks } from "../controls/fields.js";
 import { loadChart } from "./load-chart.js";
-import { podColours } from "./pod-colours.js";
+import { podColours } from "podstripe-elements/data";
 
 export type Load = Pick<BrokerLoad, "broker" | "leaders" | "currentLeaders" | "replicas">;
 

@@ -4,7 +4,7 @@ import type { Broker } from "podstripe";
 import { inRows, linesOf, nameOf, wordOf, type Line } from "podstripe-elements/data";
 import type { Load } from "./broker-load.js";
 import { short, type Chart } from "./chart.js";
-import { NO_POD, podColours } from "./pod-colours.js";
+import { NO_POD, podColours } from "podstripe-elements/data";
 
 /** Brokers that have a bar each, and pixels that one needs. */
 const [MOST, NARROWEST] = [60, 9];

@@ -2,7 +2,7 @@
 import * as Plot from "@observablehq/plot";
 import type { Broker } from "podstripe";
 import type { Chart } from "./chart.js";
-import { podColours } from "./pod-colours.js";
+import { podColours } from "podstripe-elements/data";
 import type { Skew } from "../analysis/told.js";
 
 interface Row {

@@ -23,7 +23,7 @@ export const clusterLayout: CSSResult = css`
     :is(.at-pod, .at-export) {
       grid-template: "side map" auto "side below" 1fr / 26rem minmax(0, 1fr);
     }
-    :is(.at-pod, .at-export) > cluster-map {
+    :is(.at-pod, .at-export) > podstripe-plan {
       grid-area: map;
     }
     .workspace > .side {

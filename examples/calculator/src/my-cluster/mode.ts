@@ -1,7 +1,7 @@
 // My cluster mode: a task, and its four steps from pasted input to an exported plan.
 import { html, nothing, type TemplateResult } from "lit";
 import { membersOf } from "../cluster.js";
-import { clusterMap } from "../cluster-map/view.js";
+import { BrokerPicture } from "./broker-picture.js";
 import { refusal } from "../sharing/exported.js";
 import { faultHeadline, type Headline, type Host, type Mode } from "../mode.js";
 import { sentence, share, type Known } from "../controls/sentence.js";
@@ -47,11 +47,13 @@ export class ClusterMode implements Mode {
   private said = "";
   private readonly consent = new Consent(() => this.host.requestUpdate());
   private readonly creation: CreationExport;
+  private readonly picture: BrokerPicture;
 
   constructor(private readonly host: Host) {
     host.adopt(clusterLayout, taskLayout);
     this.asks = new Queries(host);
     this.creation = new CreationExport(host, this.asks.created, this.consent);
+    this.picture = new BrokerPicture(host, this.asks);
     this.pod = new PodStep(host, this.asks);
     this.review = new ReviewStep(host, this.asks);
     this.rule = new RuleCheck(host, this.asks, this.go);
@@ -181,14 +183,14 @@ export class ClusterMode implements Mode {
   }
 
   render(): TemplateResult {
-    const { host, asks, cluster } = this;
+    const { asks, cluster } = this;
     const inventory = asks.isLoaded ? asks.inventory.answer : undefined;
     const isFilled = inventory !== undefined && missingInput(taskOf(cluster), inventory) === undefined;
     let step = inventory ? cluster.step : "load";
     if (step !== "load" && !isFilled) step = "pod";
     const isRuleForm = this.isIsolating && step === "pod" && isFilled && !this.rule.isChecking;
     const wrong = asks.created.fault ?? asks.effect.fault ?? (this.isIsolating ? asks.stands.fault : undefined);
-    const map = inventory ? clusterMap(host, asks, inventory, step) : nothing;
+    const map = inventory ? this.picture.render(inventory, step) : nothing;
     return html`<div class="sequence">
       ${this.chosen ? this.steps(step, isFilled) : taskPicker(undefined, this.choose)}
       ${inventory ? this.bar.render(inventory, isRuleForm, wrong) : nothing} ${this.warnings}

@@ -1,9 +1,9 @@
 // The one place that shows and edits the canary rule. It is the same in every task and step.
+import { isDown } from "podstripe-elements/data";
 import { html, nothing, type TemplateResult } from "lit";
 import type { IsolationRule } from "podstripe";
 import type { Inventory } from "../analysis/inventory.js";
 import { brokersOf, membersOf } from "../cluster.js";
-import { isDown } from "../cluster-map/bars.js";
 import type { Wrong } from "../controls/labels.js";
 import { intervalField, podField } from "../controls/rule-fields.js";
 import { firstOf } from "../controls/words.js";

@@ -15,7 +15,7 @@ const loaded = (...texts) => site.page({ mode: "cluster", cluster: { texts, step
 
 /** Returns each broker's figure, and the heights of its bar before and after the plan. */
 const barsOf = (page) =>
-  page.locator("cluster-map .rack button").evaluateAll((all) =>
+  page.locator("podstripe-plan .rack button").evaluateAll((all) =>
     Object.fromEntries(
       all.map((own) => {
         const height = (part) => Number.parseFloat(own.querySelector(part)?.style.height ?? "0");
@@ -72,7 +72,7 @@ test("with 60 brokers, each task's form, headline and picture need no scrolling"
   for (const name of ["Create topics", "Add partitions", "Isolate", "Drain", "Rebalance"]) {
     await task(page, name);
     const bottoms = await page
-      .locator(".sentence, cluster-map, main :is(input, select, textarea)")
+      .locator(".sentence, podstripe-plan, main :is(input, select, textarea)")
       .evaluateAll((all) => all.map((own) => own.getBoundingClientRect().bottom + scrollY));
     assert.ok(bottoms.length > 2 && Math.max(...bottoms) <= 900, `${name}: ${bottoms}`);
   }
@@ -97,11 +97,11 @@ test("a cluster without topics gets topics and a pod", async () => {
   }
   await button(page, "Remove the rule").click();
   await task(page, "Create topics");
-  assert.deepEqual(await page.locator("cluster-map .added").allInnerTexts(), Array(9).fill("+4"));
+  assert.deepEqual(await page.locator("podstripe-plan .added").allInnerTexts(), Array(9).fill("+4"));
   await page.getByLabel("Partitions", { exact: true }).fill("0");
   await settled(page);
   await page.getByRole("alert").getByText("Enter at least 1.").waitFor();
-  assert.equal(await page.locator("cluster-map .added").count(), 0);
+  assert.equal(await page.locator("podstripe-plan .added").count(), 0);
   assert.deepEqual(faults, []);
   await close();
 });
