@@ -2,6 +2,7 @@
 import { init, load } from "podstripe/create";
 import "podstripe-elements";
 import { placeTopic } from "./place.js";
+import { request } from "./request.js";
 
 /** @type {(selector: string) => any} */
 const find = (selector) => document.querySelector(selector);
@@ -11,14 +12,6 @@ const fields = () => Object.fromEntries(new FormData(form));
 /** @type {{ cluster: import("podstripe/create").Cluster, isLive: boolean } | undefined} */
 let loaded;
 let isBusy = false;
-
-/** @type {(path: string, options?: RequestInit) => Promise<any>} */
-async function request(path, options) {
-  const response = await fetch(path, options);
-  const body = await response.json();
-  if (!response.ok) throw new Error(body.error);
-  return body;
-}
 
 /** @type {(text: string, placed?: import("podstripe").Placement) => void} */
 function show(text, placed) {

@@ -1,5 +1,5 @@
 // @ts-check
-// node server.js [BOOTSTRAP]. Without an address, it previews topics on a snapshot. PORT sets the port.
+// node server.js [BOOTSTRAP]. Without an address, it shows previews on a snapshot. PORT sets the port.
 import { readFileSync, readdirSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname } from "node:path";
@@ -20,7 +20,7 @@ const parts = /** @type {const} */ (["brokers", "topics", "logDirs"]);
 
 const file = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url));
 const assets = readdirSync(new URL("dist/assets", import.meta.url)).map((name) => `/assets/${name}`);
-const files = new Map([...assets, "/index.html"].map((path) => [path, file(`dist${path}`)]));
+const files = new Map([...assets, "/index.html", "/retire.html"].map((path) => [path, file(`dist${path}`)]));
 /** @type {Record<string, string>} */
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
 const POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; frame-ancestors 'none'";

@@ -12,6 +12,8 @@ from cluster import ROOT
 from enforcing import RULE, pods_of, snapshot, topics
 from node_clients import current_node
 
+import podstripe
+
 AT = "--bootstrap-server $KAFKA"
 FORM = {"name": "forged", "partitions": 20, "replicationFactor": 3, "policy": "delete", "seed": 1}
 
@@ -33,8 +35,8 @@ def request(address, method, path, body=None, **headers):
     return response.status, json.loads(response.read())
 
 
-def in_browser(address, name):
-    command = ["node", Path(__file__).with_name("browse.mjs"), address, name]
+def in_browser(address, name, script="browse.mjs"):
+    command = ["node", Path(__file__).with_name(script), address, name]
     return json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True, timeout=120).stdout)
 
 
@@ -53,6 +55,26 @@ def test_preview_mode_draws_a_topic_and_creates_nothing():
         assert (seen["status"], seen["faults"]) == ("Preview mode: this is a sample cluster.", [])
         assert seen["canaries"] == [9, 19] and "affects 2 of 24" in seen["sentence"]
         assert request(address, "POST", "/topics", FORM)[0] == 409
+
+
+def test_the_console_offers_the_plan_of_a_drain_only_if_it_has_no_error():
+    cluster = podstripe.load((ROOT / "examples/console/snapshot.json").read_text())
+    with console() as address:
+        stable, canary = (in_browser(address, id, "retire.mjs") for id in ("3", "10"))
+    assert stable["faults"] == canary["faults"] == []
+    assert "Plan to drain broker 3" in stable["verdict"] and stable["plan"] == cluster.save_plan(cluster.drain(3))
+    assert "cannot reach the goal" in canary["verdict"] and canary["plan"] is None
+
+
+def test_apply_retires_a_broker_with_the_downloaded_plan(shell):
+    shell(f"kafka-topics.sh {AT} --create --topic spread --partitions 12 --replication-factor 3")
+    with console(shell.cluster.bootstrap) as address:
+        seen = in_browser(address, "3", "retire.mjs")
+    assert seen["faults"] == []
+    (shell.folder / "retire-3.json").write_text(seen["plan"])
+    shell(f"podstripe apply retire-3.json {AT} --yes")
+    hosts = {id for topic in snapshot(shell)["topics"] for row in topic["partitions"] for id in row["replicas"]}
+    assert hosts and 3 not in hosts
 
 
 def test_the_console_creates_a_topic_under_the_published_rule(shell):

@@ -1,0 +1,2 @@
+// @ts-check
+export default { build: { rollupOptions: { input: ["index.html", "retire.html"] } } };
