@@ -63,6 +63,16 @@ function fonts() {
   };
 }
 
+/** Removes the comments and line breaks from Lit's `css` templates, which the minifier leaves as they are. */
+function styles() {
+  const compact = (template) => template.replace(/\/\*.*?\*\//gs, "").replace(/(?<=[`{};])\s*\n\s*/g, " ");
+  return {
+    name: "styles",
+    apply: "build",
+    transform: (code, id) => (id.endsWith(".ts") ? code.replace(/\bcss`[^`]*`/g, compact) : null),
+  };
+}
+
 export default defineConfig({
   // Static files, under whatever path; what is not there is not found.
   appType: "mpa",
@@ -70,7 +80,7 @@ export default defineConfig({
   worker: { format: "es" },
   // The picture comes from bindings-wasm/elements/, which has no node_modules.
   resolve: { alias, dedupe: ["lit", "podstripe"] },
-  plugins: [early(), fonts(), offline()],
+  plugins: [early(), fonts(), styles(), offline()],
   build: {
     target: "es2022",
     // Browsers that know light-dark(): what is compiled of it for others does not follow the scheme of paper.
