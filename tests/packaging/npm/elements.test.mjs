@@ -3,16 +3,14 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import vue from "@vitejs/plugin-vue";
 import { build as bundle } from "esbuild";
-import { build, preview } from "vite";
 
+import { site, underStrictPolicy } from "./element-site.mjs";
 import { example, run, tarball, tool, unpacked } from "./setup.mjs";
-
-const { chromium } = createRequire(new URL("../../../tools/npm/", import.meta.url))("playwright-core");
 
 const root = await unpacked("podstripe", "podstripe-elements");
 
@@ -34,7 +32,6 @@ const violations = (it) => it.audit().isolation.violations + " violations";
 const mounted = (code) => `<div id="app"></div><script type="module">${code}</script>`;
 const files = {
   "plain.html": await example(root, "podstripe-elements", "html"),
-  "empty.html": `<podstripe-placement></podstripe-placement><script type="module">import "podstripe-elements";</script>`,
   "Placement.tsx": await example(root, "podstripe-elements", "tsx"),
   "react.html": mounted(`
     import { createElement } from "react";
@@ -63,29 +60,11 @@ const files = {
     }
     createRoot(document.getElementById("app")).render(h(App));`),
 };
-for (const [name, text] of Object.entries(files)) {
-  await writeFile(
-    join(root, name),
-    name.endsWith(".html") ? `<!doctype html><title>${name}</title><link rel="icon" href="data:," />${text}` : text,
-  );
-}
 const pages = Object.keys(files).filter((name) => name.endsWith(".html"));
 const isCustomElement = (tag) => tag.startsWith("podstripe-");
-const shared = { root, configFile: false, logLevel: "error", appType: "mpa" };
-await build({
-  ...shared,
-  plugins: [vue({ template: { compilerOptions: { isCustomElement } } })],
-  build: { rollupOptions: { input: pages.map((name) => join(root, name)) } },
-});
-const server = await preview({ ...shared, preview: { host: "127.0.0.1", port: 0 } });
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
-  args: ["--no-sandbox"],
-});
-after(async () => {
-  await browser.close();
-  await server.close();
-});
+const { browser, address, open } = await site(root, files, [
+  vue({ template: { compilerOptions: { isCustomElement } } }),
+]);
 
 test("publint and attw", async () => {
   const archive = tarball("podstripe-elements");
@@ -94,13 +73,13 @@ test("publint and attw", async () => {
   await run(process.execPath, [attw, archive, "--profile", "node16", "--ignore-rules", "cjs-resolves-to-esm"]);
 });
 
-for (const name of pages.filter((name) => name !== "empty.html" && !name.endsWith("-state.html"))) {
+for (const name of pages.filter((name) => !name.endsWith("-state.html"))) {
   test(name, async () => {
     const page = await browser.newPage();
     const complaints = [];
     page.on("pageerror", (error) => complaints.push(error.message));
     page.on("console", (message) => ["error", "warning"].includes(message.type()) && complaints.push(message.text()));
-    await page.goto(`http://127.0.0.1:${server.httpServer.address().port}/${name}`);
+    await page.goto(address + name);
     const says = (words) =>
       page.locator("podstripe-placement").getByText(words, { exact: true }).waitFor({ timeout: 20_000 });
     await says("A bad build on pod canary affects 1 of 2 partitions (50%). 1 is unaffected.");
@@ -125,52 +104,9 @@ const snapshot = podstripe.snapshot({ brokers, topics: assignment });
 const OBJECTS = { brokers, assignment, pod: "canary" };
 const SUMMARY = "A bad build on pod canary affects 1 of 2 partitions (50%). 1 is unaffected.";
 
-/** Opens a page with an empty element. `prepare` runs before the page loads. */
-async function open(context, prepare = () => {}) {
-  const page = await browser.newPage();
-  page.setDefaultTimeout(20_000);
-  const [paths, errors] = [[], []];
-  page.on("request", (request) => paths.push(new URL(request.url()).pathname));
-  page.on("pageerror", (error) => errors.push(error.message));
-  context.after(async () => {
-    await page.close();
-    assert.deepEqual(errors, []);
-  });
-  await prepare(page);
-  await page.goto(`http://127.0.0.1:${server.httpServer.address().port}/empty.html`);
-  const element = page.locator("podstripe-placement");
-  const diagram = page.locator("podstripe-matrix");
-  return {
-    page,
-    element,
-    diagram,
-    paths,
-    modules: () => paths.flatMap((path) => /(\w+)_bg-.*\.wasm$/.exec(path)?.[1] ?? []),
-    set: (properties) => element.evaluate((own, given) => void Object.assign(own, given), properties),
-    async shows(summary) {
-      await element.getByText(summary, { exact: true }).waitFor();
-      await diagram.waitFor();
-    },
-    async fails(message) {
-      await page.getByRole("alert").getByText(message).waitFor();
-      assert.equal(await diagram.count(), 0);
-    },
-  };
-}
-
 test("under a strict policy, a placement alone has its canary marks, and each label lines up with its row", async (context) => {
   const violations = [];
-  const { page, set, shows, diagram } = await open(context, async (own) => {
-    own.on("console", (message) => message.type() === "error" && violations.push(message.text()));
-    await own.route("**/empty.html", async (route) => {
-      const response = await route.fetch();
-      const headers = {
-        "content-type": "text/html",
-        "content-security-policy": "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'",
-      };
-      await route.fulfill({ headers, body: (await response.text()).replace("data:,", "/empty.html") });
-    });
-  });
+  const { page, set, shows, diagram } = await open(context, (own) => underStrictPolicy(own, violations));
   const racked = brokers.map((broker) => ({ ...broker, rack: "abc"[broker.id % 3] }));
   const topics = [{ name: "orders", partitions: 6, replicationFactor: 2 }];
   const request = { brokers: racked, topics, canary: { pod: "canary", interval: 3 }, seed: 1 };
