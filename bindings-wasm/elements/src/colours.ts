@@ -1,7 +1,7 @@
 // The picture's colours by name, as a script reads them.
 export type Colours = (name: string) => string;
 
-const NAMES = ["paper", "ink", "faint", "line", "tint", "accent", "leader", "follower", "broken", "warning"];
+const NAMES = ["paper", "ink", "faint", "line", "tint", "accent", "leader", "follower", "broken", "warning", "leaving"];
 
 /** Elements that have the colours: the browser makes "rgb(1, 2, 3)" of "light-dark(...)" for those alone. */
 export const samples = (): HTMLElement[] =>

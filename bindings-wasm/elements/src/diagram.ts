@@ -5,6 +5,6 @@ export { breaks } from "./breaks.js";
 export type { Colours } from "./colours.js";
 export { SIGNS, type SignName } from "./legend.js";
 export type { Matrix } from "./matrix.js";
-export { paintNamed, shortName, sizeOf } from "./picture.js";
+export { paintNamed, shortNames, sizeOf } from "./picture.js";
 export { styled } from "./styled.js";
 export { signsOf } from "./replica-painter.js";

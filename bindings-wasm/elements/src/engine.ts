@@ -1,34 +1,33 @@
-// The element's default engine, which loads WebAssembly modules on demand.
-import * as full from "podstripe";
-import type { BlastRadius, Document } from "podstripe";
-import * as small from "podstripe/blast-radius";
+// The element's default engine, which downloads nothing until the first of them.
+import type { BlastRadius, Cluster, Document, Plan } from "podstripe";
+import type { BlastRadiusObjects } from "podstripe/blast-radius";
+import { loaded } from "./load-error.js";
 
-/** A WebAssembly module could not be loaded. The next call tries again. */
-export class LoadError extends Error {}
+type Calls = typeof import("./wasm.js");
 
-async function load(init: () => Promise<void>): Promise<void> {
+/** Jest defines this in each module that it has converted to CommonJS. */
+declare const jest: { requireActual: (path: string) => Calls } | undefined;
+
+async function importCalls(): Promise<Calls> {
   try {
-    await init();
-  } catch (cause) {
-    throw new LoadError("Could not load podstripe's WebAssembly module.", { cause });
+    return await import("./wasm.js");
+  } catch (error) {
+    // Jest rejects `import()` if its transform converts only static imports.
+    if (typeof jest === "undefined") throw error;
+    return jest.requireActual("./wasm.js");
   }
 }
 
-/** Downloads the full module only to parse text. */
-export const defaultEngine = {
-  async parse(text: string): Promise<Document> {
-    await load(full.init);
-    return full.parse(text);
-  },
+const wasm = (): Promise<Calls> => loaded(importCalls());
 
-  async blastRadius(request: small.BlastRadiusObjects): Promise<BlastRadius> {
-    try {
-      // Needs no download if the page or `parse` has already loaded the full module.
-      return full.blastRadius(request);
-    } catch (error) {
-      if (!(error instanceof full.PlacementError && error.code === "NOT_INITIALISED")) throw error;
-    }
-    await load(small.init);
-    return small.blastRadius(request);
-  },
+export const defaultEngine = {
+  parse: async (text: string): Promise<Document> => (await wasm()).parse(text),
+  blastRadius: async (request: BlastRadiusObjects): Promise<BlastRadius> => (await wasm()).blastRadius(request),
+  after: async (cluster: Cluster, plan: Plan): Promise<Cluster> => (await wasm()).after(cluster, plan),
 };
+
+/** Returns whether the default engine can answer without downloading a module. */
+export async function isLoaded(): Promise<boolean> {
+  const calls = await wasm().catch(() => undefined);
+  return calls?.hasFullModule() ?? false;
+}

@@ -1,5 +1,9 @@
 // What a picture shows: brokers in rows, the partitions of a topic in columns.
 import type { Broker, FlatPlacement, FlatTopic, PartitionState, TopicConditions } from "podstripe";
+import type { Cell } from "./cell-words.js";
+import type { Colours } from "./colours.js";
+import type { Sheet, Window } from "./layout.js";
+import type { Drawn } from "./legend.js";
 import { PREFERRED, replicaOf } from "./replica.js";
 
 export interface Columns {
@@ -23,6 +27,21 @@ export interface Grid extends Columns {
   conditions: TopicConditions | undefined;
   /** The brokers whose replicas violate the rule, by partition id. */
   violations?: ReadonlyMap<number, readonly number[]>;
+  overlay?: Overlay;
+}
+
+/** Marks on top of the replicas. They come with the grid, so that a page without them does not download their code. */
+export interface Overlay {
+  paint(
+    context: CanvasRenderingContext2D,
+    sheet: Sheet,
+    window: Window,
+    column: number,
+    colours: Colours,
+    drawn: Drawn,
+  ): void;
+  /** Returns the words for a cell, given those that it has without the overlay. */
+  words(usual: string, sheet: Sheet, cell: Cell, window: Window, column: number): string;
 }
 
 export const EMPTY: Grid = {
@@ -57,7 +76,7 @@ export function columnsOfPlaced({ eligible, topics: [topic] }: Placed): Columns 
 }
 
 /** Partitions of a listing or of a plan, in the order in which podstripe lists their conditions. */
-export function columnsOfRows(rows: readonly PartitionState[], { pods }: TopicConditions): Columns {
+export function columnsOfRows(rows: readonly PartitionState[], { pods }: Pick<Columns, "pods">): Columns {
   const sorted = [...rows].sort((left, right) => left.partition - right.partition);
   const factor = sorted.reduce((most, { replicas }) => Math.max(most, replicas.length), 1);
   const ids = new Int32Array(sorted.length * factor).fill(-1);

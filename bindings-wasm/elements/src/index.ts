@@ -1,22 +1,24 @@
 // <podstripe-placement>: which brokers hold which partitions, and what they can hurt, in a sentence and a picture.
 import { LitElement, css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { BlastRadius, BlastRadiusRequest, Broker, Cluster, Document, Exemptions } from "podstripe";
-import { LoadError, defaultEngine } from "./engine.js";
-import { EMPTY, columnsOfRows, type Grid } from "./grid.js";
-import { inRows } from "./in-rows.js";
-import { contentsOf, type Input } from "./input.js";
+import type { BlastRadius, BlastRadiusRequest, Broker, Cluster, Document, Exemptions, Plan } from "podstripe";
+import type { PlannerResult } from "./change.js";
+import { EMPTY } from "./grid.js";
+import type { AnyCluster, Input } from "./input.js";
+import { LoadError } from "./load-error.js";
 import "./matrix.js";
-import { reachOf } from "./reach.js";
-import { confinedIn, isolatedPodOf, rowsOf, type Assignment } from "./rows.js";
-import { ofPod, outagesOf, withoutBroken } from "./sentence.js";
+import type { Assignment } from "./rows.js";
+import { viewOf } from "./view-of.js";
+import { BLANK } from "./view.js";
 
-export type { Assignment };
+export type { AnyCluster, Assignment, PlannerResult };
 
-/** The two calls of podstripe that are needed; a worker may answer them. */
+/** The calls of podstripe that the element needs. A worker may answer them. */
 export interface Engine {
   parse: (text: string) => Document | Promise<Document>;
   blastRadius: (request: BlastRadiusRequest) => BlastRadius | Promise<BlastRadius>;
+  /** Returns `load(cluster).after(plan)` or a copy of it. It is called only for a cluster that has lost its methods. */
+  after?: (cluster: Cluster, plan: Plan) => Cluster | Promise<Cluster>;
 }
 
 /** Of `broken`: names of brokers were pressed. */
@@ -52,18 +54,24 @@ export interface PodstripePlacement {
   removeEventListener(...listener: Parameters<EventTarget["removeEventListener"]>): void;
 }
 
-const BLANK: Shown = { topic: "", sentence: "", grid: EMPTY };
-
 /** A simulated DOM, such as jsdom, cannot draw. It gets only the sentence. */
 const hasLayout = (): boolean => typeof ResizeObserver === "function" && typeof matchMedia === "function";
 
 @customElement("podstripe-placement")
 export class PodstripePlacement extends LitElement {
-  /** Defaults to the brokers in the assignment. */
-  @property({ type: Array }) brokers: readonly Broker[] = [];
-  /** The current topics, a plan, a placement, a cluster, a snapshot, or any text that podstripe reads. */
-  @property() assignment: Input | Cluster | string | null | undefined;
-  /** The topic that is drawn: the first one, if none is named. The sentence is about all of them. */
+  /** The brokers, or the cluster that a planner's result is for. Defaults to the brokers in the assignment. */
+  @property({ type: Array })
+  get brokers(): readonly Broker[] {
+    // Only the setter's type includes a cluster, so that code which reads back its list still compiles.
+    return this.givenBrokers as readonly Broker[];
+  }
+  set brokers(brokers: readonly Broker[] | AnyCluster) {
+    this.givenBrokers = brokers;
+  }
+  private givenBrokers: readonly Broker[] | AnyCluster = [];
+  /** The current topics, a plan, a planner's result, a placement, a cluster, a snapshot, or any text that podstripe reads. */
+  @property() assignment: Input | PlannerResult | Cluster | string | null | undefined;
+  /** The topic that is drawn: by default the first, or the first that a planner's result changes. */
   @property() topic = "";
   /** The pod that the sentence is about. Defaults to that of the cluster's first rule. */
   @property() pod = "";
@@ -77,6 +85,8 @@ export class PodstripePlacement extends LitElement {
   @property({ attribute: false }) engine: Engine | undefined;
 
   @state() private shown = BLANK;
+  /** Whether the view is out of date, as it is while a module downloads. */
+  @state() private isBusy = false;
   @state() private fault: Error | undefined;
 
   static override styles = css`
@@ -92,12 +102,26 @@ export class PodstripePlacement extends LitElement {
       --follower: var(--podstripe-follower, light-dark(#767c86, #959ba5));
       --broken: var(--podstripe-broken, light-dark(#a61b1b, #ff8a80));
       --warning: var(--podstripe-warning, light-dark(#8a5a00, #f2c14e));
+      --leaving: var(--podstripe-leaving, light-dark(#8a3ab0, #d9a6f5));
       color: var(--ink);
     }
     p {
       margin: 0 0 0.6rem;
       font-size: 1.25em;
       line-height: 1.3;
+      overflow-wrap: anywhere;
+    }
+    /* The delay keeps a quick answer from flashing. */
+    p[aria-busy="true"]::after {
+      content: " Loading…";
+      color: var(--faint);
+      animation: hidden 0.2s;
+    }
+    @keyframes hidden {
+      from,
+      to {
+        font-size: 0;
+      }
     }
     .fault {
       color: var(--broken);
@@ -109,7 +133,7 @@ export class PodstripePlacement extends LitElement {
     return html`
       ${
         this.fault === undefined
-          ? html`<p part="sentence" role="status">${sentence}</p>`
+          ? html`<p part="sentence" role="status" aria-busy=${this.isBusy}>${sentence}</p>`
           : html`<p part="sentence" class="fault" role="alert">${this.fault.message}</p>`
       }
       ${this.fault instanceof LoadError ? html`<button part="retry" @click=${this.ask}>Retry</button>` : nothing}
@@ -136,62 +160,16 @@ export class PodstripePlacement extends LitElement {
 
   private async ask(): Promise<void> {
     const own = (this.asked += 1);
+    const { assignment, brokers, topic, pod, interval, exempt, minIsr, broken, engine } = this;
+    this.isBusy = true;
     try {
-      const shown = await this.answer();
+      const shown = await viewOf({ assignment, brokers, topic, pod, interval, exempt, minIsr, broken, engine });
       if (own === this.asked) [this.shown, this.fault] = [shown, undefined];
     } catch (fault) {
       if (own === this.asked)
         [this.shown, this.fault] = [BLANK, fault instanceof Error ? fault : new Error(String(fault))];
     }
-  }
-
-  private async answer(): Promise<Shown> {
-    const { interval, exempt, minIsr, broken } = this;
-    // The type lists only brokers, but a cluster stands for them too.
-    const given = Array.isArray(this.brokers) ? undefined : contentsOf(Object(this.brokers) as Cluster);
-    if (given?.brokers.length === 0) throw new Error("brokers: expected a list of brokers or a cluster.");
-    const assignment = this.assignment || given?.current;
-    if (!assignment) return BLANK;
-    const engine = this.engine ?? defaultEngine;
-    const contents = contentsOf(typeof assignment === "string" ? await engine.parse(assignment) : assignment);
-    const { current } = contents;
-    if (!current) throw new Error("The input contains no partitions.");
-    const brokers = given?.brokers ?? (this.brokers.length > 0 ? this.brokers : contents.brokers);
-    const settings = given?.settings ?? contents.settings;
-    const isolated = isolatedPodOf(current);
-    const pod = this.pod || (settings?.rules[0]?.pod ?? brokers.find((broker) => broker.pod === isolated)?.pod ?? "");
-    const rules = interval === 0 && settings?.rules.length ? { rules: settings.rules } : undefined;
-    const answer = await engine.blastRadius({
-      brokers: brokers.length > 0 ? brokers : null,
-      current,
-      brokerIds: broken.length > 0 ? broken : null,
-      minInsyncReplicas: minIsr ?? settings?.minInsyncReplicas ?? null,
-      rackAware: settings?.rackAware ?? null,
-      ...(rules ?? (pod === "" ? {} : { canary: { pod, interval, exempt } })),
-      whatIf: { intervals: [], podSizes: [] },
-      listPartitions: true,
-    });
-    const reach = reachOf(answer);
-    const hosted = reach.pods.find(({ name }) => name === pod)?.hosted;
-    // A rule may name an unknown pod, but a selection may not: the error lists the pods and suggests the nearest.
-    if (pod !== "" && !hosted) await engine.blastRadius({ brokers, current, pod });
-    const outages = outagesOf(answer.partitions);
-    const sentence = reach.broken
-      ? withoutBroken(broken, reach.broken, outages)
-      : hosted
-        ? ofPod(pod, hosted, outages)
-        : "";
-    const topics = rowsOf(current);
-    const topic = this.topic === "" ? ([...topics.keys()][0] ?? "") : this.topic;
-    const [rows, conditions] = [topics.get(topic), answer.partitions.find((own) => own.topic === topic)];
-    if (!rows || !conditions)
-      throw new Error(topic === "" ? "The assignment has no topics." : `The assignment has no topic named ${topic}.`);
-    // A placement records its own canary partitions, which apply unless a rule is given.
-    const pods = (interval === 0 && !rules && confinedIn(current, topic)) || conditions.pods;
-    const columns = columnsOfRows(rows, { ...conditions, pods });
-    const known =
-      brokers.length > 0 ? brokers : [...new Set(columns.ids)].filter((id) => id >= 0).map((id) => ({ id }));
-    return { topic, sentence, grid: { ...columns, rows: inRows(known, columns.ids), broken, conditions } };
+    if (own === this.asked) this.isBusy = false;
   }
 
   private pressed(event: CustomEvent<readonly number[]>): void {
@@ -216,12 +194,6 @@ export class PodstripePlacement extends LitElement {
 
 /** What an answer depends on. */
 const ASKED = ["brokers", "assignment", "topic", "pod", "interval", "exempt", "minIsr", "broken", "engine"];
-
-interface Shown {
-  topic: string;
-  sentence: string;
-  grid: Grid;
-}
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -5,6 +5,9 @@ import { assignmentOf, type Assignment } from "./rows.js";
 /** An assignment, or an object that contains one, such as a snapshot or the result of `parse`. */
 export type Input = Assignment | Pick<Document, "brokers" | "topics" | "proposed" | "plan" | "current">;
 
+/** A cluster from `podstripe` or `podstripe/create`. */
+export type AnyCluster = Pick<Cluster, "summary" | "toJson">;
+
 export interface Contents {
   current: Assignment | undefined;
   brokers: readonly Broker[];

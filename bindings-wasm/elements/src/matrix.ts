@@ -40,6 +40,8 @@ export class Matrix extends LitElement {
   @state() private drawn: Drawn = new Set();
   /** Pixels of the canvas, as it was laid out last. */
   @state() private width = 0;
+  /** The width of the element, with the names. */
+  @state() private outerWidth = 0;
 
   static override styles = css`
     :host {
@@ -89,6 +91,7 @@ export class Matrix extends LitElement {
       display: flex;
       flex-wrap: wrap;
       gap: 0 1.2rem;
+      margin-bottom: 0.3rem;
       font-size: 0.85rem;
     }
     .legend b {
@@ -142,6 +145,7 @@ export class Matrix extends LitElement {
         <podstripe-names
           .lines=${sheet.lines}
           .high=${sheet.high}
+          .width=${this.outerWidth}
           .open=${this.open}
           .broken=${grid.broken}
           @opened=${({ detail }: CustomEvent<readonly string[]>) => this.opens(detail)}
@@ -193,8 +197,9 @@ export class Matrix extends LitElement {
   }
 
   protected override updated(changed: PropertyValues): void {
-    // Names may have become longer, and the canvas narrower with them.
     this.measure();
+    // The names render after this element, and longer ones make the canvas narrower.
+    void this.renderRoot.querySelector<LitElement>("podstripe-names")?.updateComplete.then(() => this.measure());
     if (
       changed.has("grid") ||
       changed.has("window") ||
@@ -244,6 +249,7 @@ export class Matrix extends LitElement {
 
   private measure(): void {
     this.width = this.canvas?.clientWidth ?? 0;
+    this.outerWidth = this.clientWidth;
   }
 
   private readonly samples = samples();
@@ -405,6 +411,8 @@ export class Matrix extends LitElement {
 
   private get words(): string {
     const { cell, sheet, window, wide, why } = this;
-    return cell ? wordsAt(sheet, cell, why, wide < BARRED ? { from: window.from, wide } : undefined) : "";
+    if (!cell) return "";
+    const usual = wordsAt(sheet, cell, why, wide < BARRED ? { from: window.from, wide } : undefined);
+    return sheet.overlay?.words(usual, sheet, cell, window, wide) ?? usual;
   }
 }

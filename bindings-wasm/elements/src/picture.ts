@@ -5,9 +5,10 @@ import type { Colours } from "./colours.js";
 import { paintDense } from "./dense.js";
 import { HEAD, columnOf, heightOf, isDense, type Sheet, type Window } from "./layout.js";
 import { SIGNS, type Drawn } from "./legend.js";
-import { nameOf, type Line } from "./lines.js";
+import { nameOf } from "./lines.js";
 import { paintMarks } from "./mark-painter.js";
 import { paintReplicas } from "./replica-painter.js";
+import { LONGEST_NAME, labeller } from "./short-names.js";
 import { paintViolations } from "./violation-painter.js";
 
 /** Gives the signs that it drew. */
@@ -26,6 +27,7 @@ export function paint(
     paintReplicas(context, sheet, window, column, colours, drawn);
     paintBands(context, sheet, window, column, colours, drawn);
   }
+  sheet.overlay?.paint(context, sheet, window, column, colours, drawn);
   paintViolations(context, sheet, window, column, colours, drawn);
   const added = Math.max(0, (sheet.firstAdded ?? Infinity) - window.from);
   if (added < window.shown) {
@@ -78,7 +80,7 @@ export function paintNamed(
   width: number,
   colours: Colours,
 ): Drawn {
-  const { lines, high } = sheet;
+  const { high } = sheet;
   const size = sizeOf(sheet, width);
   const names = namesWidth(sheet);
   context.fillStyle = colours("--paper");
@@ -89,7 +91,7 @@ export function paintNamed(
   context.fillText(caption, 0, 20);
   context.font = nameFont(high);
   context.textAlign = "right";
-  lines.forEach((line, at) => context.fillText(shortName(line), names - MARGIN, CAPTION + HEAD + (at + 0.7) * high));
+  shortNames(sheet).forEach((name, at) => context.fillText(name, names - MARGIN, CAPTION + HEAD + (at + 0.7) * high));
   context.save();
   context.translate(names, CAPTION);
   const drawn = paint(context, sheet, window, width, colours);
@@ -99,19 +101,21 @@ export function paintNamed(
 
 const nameFont = (row: number): string => `${Math.min(12, row - 3)}px sans-serif`;
 
-/** Characters of a name at most: its end says which broker. */
-const MOST_NAME = 48;
-
-export function shortName(line: Line): string {
-  const name = nameOf(line);
-  return name.length > MOST_NAME ? `${name.slice(0, MOST_NAME / 2)}…${name.slice(-MOST_NAME / 2)}` : name;
+/** Returns the name of each row, with long pod and rack names shortened. */
+export function shortNames({ rows, lines }: Sheet): string[] {
+  const podLabel = labeller(rows, "pod", LONGEST_NAME);
+  const rackLabel = labeller(rows, "rack", LONGEST_NAME);
+  return lines.map(({ brokers, path }) => {
+    const labelled = brokers.map((own) => ({ ...own, pod: podLabel(own.pod ?? ""), rack: rackLabel(own.rack ?? "") }));
+    return nameOf({ brokers: labelled, path });
+  });
 }
 
-function namesWidth({ lines, high }: Sheet): number {
+function namesWidth(sheet: Sheet): number {
   const context = document.createElement("canvas").getContext("2d");
   if (!context) return 0;
-  context.font = nameFont(high);
-  return lines.reduce((most, line) => Math.max(most, context.measureText(shortName(line)).width), 0) + 2 * MARGIN;
+  context.font = nameFont(sheet.high);
+  return Math.max(0, ...shortNames(sheet).map((name) => context.measureText(name).width)) + 2 * MARGIN;
 }
 
 /** A fenced broker's row. */

@@ -6,6 +6,7 @@ import { customElement, property } from "lit/decorators.js";
 import type { Broker } from "podstripe";
 import { breaks } from "./breaks.js";
 import { AXIS, HEAD } from "./layout.js";
+import { LONGEST_NAME, labeller } from "./short-names.js";
 import { styled } from "./styled.js";
 import { whereOf, wordOf, type Line } from "./lines.js";
 
@@ -13,6 +14,10 @@ import { whereOf, wordOf, type Line } from "./lines.js";
 const NOUN = " brokers";
 /** Pixels that a letter of a pod's name needs when it is written vertically. */
 const LETTER = 8;
+/** Pixels of the diagram's width for each character of a rack's or pod's name. */
+const PER_CHARACTER = 42;
+/** The length up to which a name is shown whole however narrow the diagram is. */
+const SHORTEST_LIMIT = 7;
 
 @customElement("podstripe-names")
 export class PlacementNames extends LitElement {
@@ -21,6 +26,8 @@ export class PlacementNames extends LitElement {
   @property({ attribute: false }) open: readonly string[] = [];
   /** How high a row is. */
   @property({ type: Number }) high = 0;
+  /** The width of the whole diagram, which limits the length of the names. */
+  @property({ type: Number }) width = 0;
   @property({ attribute: false }) broken: readonly number[] = [];
 
   static override styles = css`
@@ -32,7 +39,7 @@ export class PlacementNames extends LitElement {
     }
     div {
       display: grid;
-      grid-template-columns: fit-content(9em) fit-content(6em) max-content max-content;
+      grid-template-columns: repeat(4, max-content);
       grid-auto-rows: var(--row);
       font-size: min(0.8rem, calc(var(--row) - 2px));
     }
@@ -45,7 +52,6 @@ export class PlacementNames extends LitElement {
       font: inherit;
       line-height: var(--row);
       text-align: start;
-      text-overflow: ellipsis;
       white-space: nowrap;
       cursor: pointer;
     }
@@ -110,17 +116,21 @@ export class PlacementNames extends LitElement {
     const { lines, open } = this;
     const hasPods = lines.some(({ brokers }) => brokers[0]?.pod);
     const hasRacks = lines.some(({ brokers }) => brokers[0]?.rack);
+    const all = lines.flatMap(({ brokers }) => brokers);
+    const limit = Math.max(SHORTEST_LIMIT, Math.min(LONGEST_NAME, Math.floor(this.width / PER_CHARACTER)));
+    const podLabel = labeller(all, "pod", limit);
+    const rackLabel = labeller(all, "rack", limit);
     const names: TemplateResult[] = [];
     lines.forEach((line, at) => {
       const { pod, rack } = line.brokers[0] ?? {};
       const before = lines[at - 1]?.brokers[0];
       const isNewPod = at === 0 || before?.pod !== pod;
-      if (hasPods && isNewPod) names.push(this.set("pod", pod, at, (other) => other.pod === pod));
+      if (hasPods && isNewPod) names.push(this.set("pod", pod, podLabel, at, (other) => other.pod === pod));
       // A band of a whole pod has many racks, and the name of none.
       const isOneRack = line.brokers.every((other) => other.rack === rack);
       if (hasRacks && isOneRack && (isNewPod || before?.rack !== rack)) {
         const isHere = (other: Broker): boolean => other.rack === rack && other.pod === pod;
-        names.push(this.set("rack", rack, at, (other) => other.rack === rack, isHere));
+        names.push(this.set("rack", rack, rackLabel, at, (other) => other.rack === rack, isHere));
       }
       const ids = line.brokers.map(({ id }) => id);
       const [word, where] = [wordOf(line), whereOf(line)];
@@ -168,6 +178,7 @@ export class PlacementNames extends LitElement {
   private set(
     kind: "pod" | "rack",
     name: string | null | undefined,
+    labelOf: (name: string) => string,
     at: number,
     has: (broker: Broker) => boolean,
     isHere = has,
@@ -175,15 +186,9 @@ export class PlacementNames extends LitElement {
     let end = at;
     while (this.lines[end]?.brokers.every(isHere)) end += 1;
     const ids = this.lines.flatMap(({ brokers }) => brokers.filter(has).map(({ id }) => id));
-    const tall = (end - at) * this.high >= LETTER * (name?.length ?? 1) ? " tall" : "";
-    return this.button(
-      `set ${kind}${tall}`,
-      `${at + 1} / ${end + 1}`,
-      `${kind} ${name ?? "none"}`,
-      ids,
-      name ?? "–",
-      false,
-    );
+    const label = labelOf(name ?? "–");
+    const tall = (end - at) * this.high >= LETTER * label.length ? " tall" : "";
+    return this.button(`set ${kind}${tall}`, `${at + 1} / ${end + 1}`, `${kind} ${name ?? "none"}`, ids, label, false);
   }
 
   private button(

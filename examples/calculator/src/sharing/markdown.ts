@@ -1,6 +1,6 @@
 // The card as Markdown: a picture of few brokers and partitions is drawn in characters.
 import { markOf } from "podstripe-elements/data";
-import { SIGNS, shortName, signsOf, type Matrix, type SignName } from "podstripe-elements/diagram";
+import { SIGNS, shortNames, signsOf, type Matrix, type SignName } from "podstripe-elements/diagram";
 import type { Card } from "./card.js";
 
 export function markdownOf({ title, sentence, facts, link }: Card, painted: Matrix["painted"] | undefined): string {
@@ -46,7 +46,7 @@ function drawn([sheet, { from, shown }]: Matrix["painted"]): string | undefined 
     return SIGNS[name].glyph;
   };
   const columns = Array.from({ length: Math.min(shown, partitions.length - from) }, (_, at) => from + at);
-  const names = lines.map((line) => oneLine(shortName(line)));
+  const names = shortNames(sheet).map(oneLine);
   const wide = Math.max(...names.map(({ length }) => length));
   const row = (name: string, cells: readonly string[]) => `${name.padStart(wide)}  ${cells.join("")}`.trimEnd();
   const numbers = columns

@@ -39,6 +39,10 @@ module.exports = ({ test, expect }, open) => {
       const summary = () => document.querySelector("podstripe-placement")?.shadowRoot.querySelector("p")?.textContent;
       while (!summary()) await new Promise((resume) => setTimeout(resume));
       expect(summary()).toBe("A bad build on pod canary affects 2 of 20 partitions (10%). 18 are unaffected.");
+      // A failure makes the element import its engine.
+      root.render(createElement(PlacementDiagram, { assignment, broken: [5] }));
+      while (summary().startsWith("A bad build")) await new Promise((resume) => setTimeout(resume));
+      expect(summary()).toMatch(/^With broker 5 down, out of 20 partitions/);
       root.unmount();
     },
     60_000,
