@@ -163,8 +163,9 @@ impl fmt::Display for Value {
             Self::Huge(digits) => return formatter.write_str(&cut(digits)),
             Self::Float(value) if *value == f64::INFINITY => "Infinity",
             Self::Float(value) if *value == f64::NEG_INFINITY => "-Infinity",
+            Self::Float(value) if value.is_nan() => "NaN",
             // A whole one too has its point: as an integer it would not have been refused.
-            Self::Float(value) => return formatter.write_str(ryu::Buffer::new().format(*value)),
+            Self::Float(value) => return write_float(formatter, *value),
             Self::Text(text) => return formatter.write_str(&json_text(&cut(text))),
             Self::List(items) if items.is_empty() => "an empty list",
             Self::List(items)
@@ -179,6 +180,14 @@ impl fmt::Display for Value {
         };
         formatter.write_str(words)
     }
+}
+
+/// Writes a finite number, such as `1.0` or `1e300`.
+///
+/// Every WebAssembly module has the float formatter of `serde_json`, while core's would add 5 KB to `podstripe/place`.
+fn write_float(formatter: &mut fmt::Formatter<'_>, value: f64) -> fmt::Result {
+    let json = serde_json::to_string(&value).map_err(|_| fmt::Error)?;
+    json.split('+').try_for_each(|part| formatter.write_str(part))
 }
 
 #[cfg(test)]
