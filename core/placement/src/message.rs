@@ -102,13 +102,22 @@ pub struct Listed<I>(I);
 impl<I: Iterator<Item: fmt::Display> + Clone> fmt::Display for Listed<I> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut items = self.0.clone();
-        for (at, item) in items.by_ref().take(MOST_LISTED).enumerate() {
-            let comma = if at > 0 { ", " } else { "" };
-            write!(formatter, "{comma}{item}")?;
+        for index in 0..MOST_LISTED {
+            let Some(item) = items.next() else { return Ok(()) };
+            write_item(formatter, index, &item)?;
         }
-        match items.count() {
-            0 => Ok(()),
-            rest => write!(formatter, ", ... ({} in all)", MOST_LISTED + rest),
-        }
+        write_total(formatter, items.count())
     }
+}
+
+// These two are not generic, because messages list many types.
+#[inline(never)]
+fn write_item(formatter: &mut fmt::Formatter<'_>, index: usize, item: &dyn fmt::Display) -> fmt::Result {
+    let comma = if index > 0 { ", " } else { "" };
+    write!(formatter, "{comma}{item}")
+}
+
+#[inline(never)]
+fn write_total(formatter: &mut fmt::Formatter<'_>, omitted: usize) -> fmt::Result {
+    if omitted == 0 { Ok(()) } else { write!(formatter, ", ... ({} in all)", MOST_LISTED + omitted) }
 }

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     error::{Error, ErrorCode},
     formats::Readers,
-    value::{ToJson as _, Value},
+    value::{Complete, ToJson as _, Value},
 };
 
 /// A cluster that can only place and grow topics.
@@ -46,7 +46,8 @@ impl CreatingModel {
             "place" | "addPartitions" => AsReply.data(model.place_value(name, at(0))?),
             "checkedPlace" => AsReply.data(model.checked_place(at(0))?),
             "summary" => AsReply.data(model.summary()),
-            "topics" => Reply::Text(model.topics().map(|state| &state.topics).to_json()),
+            // No field of a topic has a number beside it, so this shares the serializer of snapshots.
+            "topics" => Reply::Text(Complete(model.topics().map(|state| state.topics.as_slice())).to_json()),
             "toExactJson" => Reply::Text(model.to_exact_json()),
             "toJson" => Reply::Text(model.to_json_value(at(0))?),
             "toReassignmentJson" => Reply::Text(reassignment_json(at(0))?),

@@ -150,7 +150,7 @@ impl Feasibility {
             return Self { submitted: lists, changes: false, completed: None, blocks };
         }
         let changes = submitted != lists;
-        let mut judged = Self { changes, ..Self::of_lists(now, submitted, version, status) };
+        let mut judged = Self { changes, ..Self::of_lists(now, submitted, version, &status) };
         if let Some(completed) = judged.completed.as_ref().filter(|_| changes) {
             let removed = missing(target, &completed.replicas);
             if !removed.is_empty() {
@@ -167,14 +167,14 @@ impl Feasibility {
         version: KafkaVersion,
         status: impl Fn(BrokerId) -> BrokerStatus,
     ) -> Self {
-        Self::of_lists(now, Reassignment::of(now), version, status)
+        Self::of_lists(now, Reassignment::of(now), version, &status)
     }
 
     fn of_lists(
         now: &PartitionState,
         submitted: Reassignment,
         version: KafkaVersion,
-        status: impl Fn(BrokerId) -> BrokerStatus,
+        status: &dyn Fn(BrokerId) -> BrokerStatus,
     ) -> Self {
         let is_live = |id: &BrokerId| status(*id).is_live();
         let in_sync = in_sync(now);
