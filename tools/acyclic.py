@@ -45,7 +45,7 @@ LAYERS: dict[str, list[tuple[str, ...]]] = {
     "podstripe": [
         ("schema",),
         ("codes", "limits", "setter", "sorting", "spelling"),
-        ("error",),
+        ("error", "sorted_map"),
         ("placement_error",),
         ("value",),
         ("state",),

@@ -57,6 +57,7 @@ mod planning;
 pub mod reassign;
 mod schema;
 mod setter;
+mod sorted_map;
 mod sorting;
 mod spelling;
 pub mod state;

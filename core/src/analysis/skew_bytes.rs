@@ -2,8 +2,6 @@
 
 use alloc::collections::BTreeSet;
 
-use alloc::collections::BTreeMap;
-
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, Severity, Sizes,
@@ -14,6 +12,7 @@ use crate::{
         },
         located, topics_of,
     },
+    sorted_map::SortedMap,
     sorting::CollectByInsertion as _,
     state::{BASE_BYTES, ClusterState, PartitionState, Row, TopicState},
 };
@@ -101,8 +100,8 @@ impl SetBytes<'_> {
     fn possible_leaders(&self, skew: &Skew) -> i128 {
         let total: u64 = skew.portions.iter().map(|it| it.count).sum();
         let even = i128::from(total / skew.portions.len().max(1) as u64).max(1);
-        let replicas: BTreeMap<_, _> =
-            self.loads.iter().map(|load| (load.broker, load.holding.replicas)).collect_by_insertion();
+        let replicas: SortedMap<_, _> =
+            self.loads.iter().map(|load| (load.broker, load.holding.replicas)).collect();
         let mut possible = 0;
         for portion in &skew.portions {
             possible += replicas.get(&portion.broker).map_or(even, |count| even.min(*count));

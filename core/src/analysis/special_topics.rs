@@ -130,11 +130,13 @@ pub(super) fn special_topics(
             }
             let current = model.map(|(_, now)| now.target()).unwrap_or_default();
             let added = missing(row.replicas, if are_new { &[] } else { &current });
-            if let Some((service, judge)) = service.zip(judge) {
+            if service.is_some()
+                && let Some(judge) = judge
+            {
                 let set = judge.set_for(row.topic, row.partition)?;
                 let is_inside = !are_new && judge.misplaced(set, &current).is_empty();
                 if judge.confines(set) && !is_inside && judge.misplaced(set, &added).len() < added.len() {
-                    *shared.entry((row.topic, service)).or_insert(0_u64) += 1;
+                    *shared.entry(row.topic).or_insert(0_usize) += 1;
                 }
             }
             let keeps_racks = (added.is_empty() && current.len() == row.replicas.len())
@@ -142,11 +144,12 @@ pub(super) fn special_topics(
                     judge.knows_racks() && has_same_racks(judge, &current, row.replicas)
                 });
             if has_constraints && !keeps_racks {
-                *constrained.entry(row.topic).or_insert(0_u64) += 1;
+                *constrained.entry(row.topic).or_insert(0_usize) += 1;
             }
         }
     }
-    let shared = shared.into_iter().map(|((topic, service), count)| {
+    let shared = shared.into_iter().map(|(topic, count)| {
+let service = service_by_name(topic).unwrap_or_default();
         let message = format!(
             "{topic}: the plan {} {} into an isolated pod, but users of {service} in every pod depend on them",
             if are_new { "puts" } else { "moves" },

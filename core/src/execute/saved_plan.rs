@@ -13,6 +13,7 @@ use crate::{
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     reassign::{current_of, original_replicas},
+    sorting::CollectByInsertion as _,
     sorting::OrderBy as _,
     state::{ClusterState, Details, PlacementDetails, Plan, PlanGoal, Row, Start, Unplaced},
     value::{Decimal, Field, Object, ToJson, Value, quoted},
@@ -111,7 +112,7 @@ impl SavedPlan {
                     quoted(topic)
                 )));
             }
-            self.topic_configs.insert(topic.into(), configs.iter().cloned().collect());
+            self.topic_configs.insert(topic.into(), configs.iter().cloned().collect_by_insertion());
             (self.version, self.podstripe_plan) = (2, 2);
         }
         self.cluster_id = self.cluster_id.or(details.cluster_id.clone());

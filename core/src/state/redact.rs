@@ -12,7 +12,10 @@ use alloc::{
 use super::{
     CONSTRAINTS, ClusterFacts, PROBE_TOPIC, Sizes, Snapshot, TopicId, USED_TOPIC_CONFIGS, is_internal,
 };
-use crate::placement::{Exemptions, IsolationRule, IsolationRules, RULE_TOPIC};
+use crate::{
+    placement::{Exemptions, IsolationRule, IsolationRules, RULE_TOPIC},
+    sorting::CollectByInsertion as _,
+};
 
 /// The words that the value of a config may have. Digits separate words, so `lz` stands for `lz4`.
 const WORDS: [&str; 12] = [
@@ -45,7 +48,7 @@ impl Names {
             let is_kept = is_internal(old) || old == PROBE_TOPIC || old == RULE_TOPIC;
             (old.into(), if is_kept { old.into() } else { format!("{start}{number}") })
         };
-        Self((1..).zip(names.collect::<BTreeSet<_>>()).map(pair).collect())
+        Self((1..).zip(names.collect::<BTreeSet<_>>()).map(pair).collect_by_insertion())
     }
 
     fn of(&self, name: &str) -> String {

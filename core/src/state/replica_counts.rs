@@ -88,8 +88,8 @@ impl PartitionState {
     #[cold]
     fn remaining_replicas(&self) -> Vec<BrokerId> {
         // A set, as both lists may be as long as a text makes them.
-        let removing: BTreeSet<&BrokerId> = self.removing.iter().collect();
-        self.replicas.iter().filter(|id| !removing.contains(id)).copied().collect()
+        let removing: BTreeSet<BrokerId> = self.removing.iter().copied().collect();
+        self.replicas.iter().filter(|id| !removing.contains(*id)).copied().collect()
     }
 
     /// Returns the replicas except those being added, or all replicas if none would remain.

@@ -15,7 +15,7 @@ use hashbrown::HashTable;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, ReplicaSize, WriteRates};
-use crate::{cluster::BrokerId, value::quoted};
+use crate::{cluster::BrokerId, sorted_map::SortedMap, value::quoted};
 
 /// The weight of an empty partition, so that a few kilobytes in an idle cluster decide nothing.
 pub(crate) const BASE_BYTES: u64 = 1 << 20;
@@ -52,7 +52,7 @@ pub(crate) struct Sizes {
     pub(crate) dirs: Vec<LogDir>,
     pub(crate) failed: Vec<FailedLogDir>,
     /// The logs of each topic, sorted by partition and broker.
-    topics: BTreeMap<Box<str>, Vec<Log>>,
+    topics: SortedMap<Box<str>, Vec<Log>>,
     /// The bytes in each directory.
     dir_bytes: Vec<i128>,
     /// The number of logs and their bytes, without targets of moves between directories.
@@ -67,7 +67,7 @@ pub(crate) static NO_SIZES: Sizes = Sizes {
     brokers: Vec::new(),
     dirs: Vec::new(),
     failed: Vec::new(),
-    topics: BTreeMap::new(),
+    topics: SortedMap::new(),
     dir_bytes: Vec::new(),
     replicas: 0,
     replica_bytes: 0,
@@ -126,7 +126,7 @@ impl SizesBuilder {
             });
             logs.shrink_to_fit();
         }
-        sizes.topics = topics.into_iter().collect();
+        sizes.topics = topics.into();
         sizes
     }
 }
@@ -254,7 +254,7 @@ impl Sizes {
     pub(crate) fn with_logs(&self, replaced: Vec<(Box<str>, Vec<Log>)>, added: usize) -> Self {
         let mut topics = Vec::with_capacity(self.topics.len());
         let mut replaced = replaced.into_iter().peekable();
-        for (name, logs) in &self.topics {
+        for (name, logs) in self.topics.iter() {
             while let Some(topic) = replaced.next_if(|(other, _)| other < name) {
                 topics.push(topic);
             }
@@ -291,7 +291,7 @@ impl Sizes {
                 log.position = positions.get(log.position as usize).copied().unwrap_or(u32::MAX);
             }
         }
-        sizes.topics = topics.into_iter().collect();
+        sizes.topics = topics.into();
         sizes
     }
 
@@ -315,7 +315,9 @@ impl Sizes {
         if let Some(broker) = self.brokers.iter().find(|broker| !brokers.insert(**broker)) {
             return Some(format!("broker {broker}"));
         }
-        if let Some(LogDir { broker, log_dir }) = self.dirs.iter().find(|dir| !dirs.insert(*dir)) {
+        if let Some(LogDir { broker, log_dir }) =
+            self.dirs.iter().find(|dir| !dirs.insert((dir.broker, dir.log_dir.as_str())))
+        {
             return Some(format!("the directory {} of broker {broker}", quoted(log_dir)));
         }
         self.topics().find_map(|(topic, logs)| {

@@ -4,7 +4,7 @@ use alloc::{boxed::Box, collections::BTreeMap, string::String, sync::Arc, vec::V
 use serde::Serialize;
 
 use super::{ClusterState, TopicState};
-use crate::{cluster::BrokerId, sorting::CollectByInsertion as _};
+use crate::{cluster::BrokerId, sorted_map::SortedMap};
 
 /// Below this many bytes per second in total, a cluster is idle, and its rates say nothing about its usual load.
 const IDLE_CLUSTER: u64 = 10_000;
@@ -42,7 +42,7 @@ impl TopicWriteRates {
 /// The write rates of the partitions that a cluster has.
 #[derive(Debug, Default)]
 pub(crate) struct WriteRates {
-    topics: BTreeMap<Box<str>, MeasuredTopic>,
+    topics: SortedMap<Box<str>, MeasuredTopic>,
     pub(crate) partitions: u64,
     /// The partitions whose rate is known.
     pub(crate) measured: u64,
@@ -66,9 +66,9 @@ impl WriteRates {
     /// Returns `None` if no listed partition has a rate.
     pub(crate) fn new(rates: &[TopicWriteRates], state: Option<&ClusterState>) -> Option<Arc<Self>> {
         let state = state.filter(|_| !rates.is_empty())?;
-        let by_name: BTreeMap<&str, _> =
-            rates.iter().map(|it| (it.topic.as_str(), it)).collect_by_insertion();
+        let by_name: SortedMap<&str, _> = rates.iter().map(|it| (it.topic.as_str(), it)).collect();
         let mut all = Self { seconds: u32::MAX, ..Self::default() };
+        let mut topics = Vec::new();
         for TopicState { name, partitions, .. } in &state.topics {
             all.partitions += partitions.len() as u64;
             let Some(&rates) = by_name.get(name.as_str()) else { continue };
@@ -79,11 +79,12 @@ impl WriteRates {
             all.measured += count;
             all.total += sum;
             all.seconds = all.seconds.min(rates.seconds);
-            all.topics.insert(name.as_str().into(), MeasuredTopic { rates: rates.clone(), mean });
+            topics.push((name.as_str().into(), MeasuredTopic { rates: rates.clone(), mean }));
         }
         if all.measured == 0 {
             return None;
         }
+        all.topics = topics.into();
         all.count_unknown(state);
         Some(Arc::new(all))
     }
@@ -91,7 +92,7 @@ impl WriteRates {
     fn count_unknown(&mut self, state: &ClusterState) {
         let mut estimated = 0;
         // For each preferred leader, its unknown rates minus its known ones.
-        let mut surplus: BTreeMap<BrokerId, i128> = BTreeMap::new();
+        let mut surplus: BTreeMap<BrokerId, i64> = BTreeMap::new();
         for topic in &state.topics {
             let rates = self.of(&topic.name);
             for now in &topic.partitions {

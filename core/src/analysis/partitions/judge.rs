@@ -2,19 +2,14 @@
 //!
 //! Asked for each partition of a finished assignment, by every report that judges one.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    format,
-    string::String,
-    vec,
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, format, string::String, vec, vec::Vec};
 
 use crate::{
     analysis::{BrokerIndex, BrokerStatus, KafkaVersion, NotChecked},
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
     placement::{Eligibility, EligibleSet},
+    sorted_map::SortedMap,
     state::{ClusterState, Marks, PlanGoal, Quorum, is_stopped_in_unknown_rack, takes_replicas},
     value::brief,
 };
@@ -75,7 +70,7 @@ impl<'a> Judge<'a> {
         let brokers = cluster.brokers();
         let index = BrokerIndex::of_brokers(brokers);
         let names: BTreeSet<&str> = brokers.iter().filter_map(|broker| broker.rack.name()).collect();
-        let numbers: BTreeMap<&str, u32> = names.into_iter().zip(1..).collect();
+        let numbers: SortedMap<&str, u32> = names.into_iter().zip(1..).collect();
         let mut members = vec![Member::default(); brokers.len()];
         for (place, broker) in brokers.iter().enumerate() {
             if let Some(member) = index.place(broker.id).and_then(|at| members.get_mut(at)) {
@@ -369,6 +364,9 @@ impl<'a> Judge<'a> {
         if let Some(bits) = brokers.iter().filter_map(rack).try_fold(0, add) {
             return bits.count_ones() as usize;
         }
-        brokers.iter().filter_map(rack).collect::<BTreeSet<u32>>().len()
+        let mut racks: Vec<u32> = brokers.iter().filter_map(rack).collect();
+        racks.sort_unstable();
+        racks.dedup();
+        racks.len()
     }
 }

@@ -80,8 +80,8 @@ impl Reassignment {
     /// Returns the replicas that `--cancel` restores.
     #[must_use]
     pub fn cancelled(&self) -> Vec<BrokerId> {
-        let adding: BTreeSet<&BrokerId> = self.adding.iter().collect();
-        self.replicas.iter().filter(|id| !adding.contains(id)).copied().collect()
+        let adding: BTreeSet<BrokerId> = self.adding.iter().copied().collect();
+        self.replicas.iter().filter(|id| !adding.contains(*id)).copied().collect()
     }
 
     /// Returns whether a reassignment is in progress.

@@ -1,14 +1,12 @@
 //! What every walk over a cluster's partitions asks.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, vec::Vec};
 use core::cell::Cell;
 
 use crate::{
     analysis::BrokerIndex,
     cluster::{Broker, BrokerId},
+    sorted_map::SortedMap,
     state::{ClusterState, Leader, PartitionState, Row, TopicState},
 };
 
@@ -30,7 +28,7 @@ pub(crate) fn place_of(topic: &TopicState, id: i32) -> Option<usize> {
 /// The topics there are, by name.
 #[derive(Debug, Default)]
 pub(crate) struct Topics<'a> {
-    by_name: BTreeMap<&'a str, &'a TopicState>,
+    by_name: SortedMap<&'a str, &'a TopicState>,
     /// The last topic that was found. Plans list their partitions topic by topic.
     last: Cell<Option<&'a TopicState>>,
 }

@@ -23,6 +23,8 @@ use crate::{
     cluster::BrokerId,
     error::{count_of, listed, named},
     limits::MAX_REQUEST_RECORDS,
+    sorted_map::SortedMap,
+    sorting::CollectByInsertion as _,
     state::{
         ClusterState, Coverage, Details, MIN_ISR, PartitionState, PlacementDetails, Row, TopicState,
         Unplaced, repeated,
@@ -367,15 +369,15 @@ struct Collision<'a> {
 fn collisions<'a>(
     creations: &[Creation<'a>],
     current: Option<&'a ClusterState>,
-) -> BTreeMap<&'a str, Collision<'a>> {
-    let (mut by_key, mut found) = (BTreeMap::<String, Vec<&str>>::new(), BTreeMap::new());
+) -> SortedMap<&'a str, Collision<'a>> {
+    let (mut by_key, mut found) = (BTreeMap::<String, Vec<&str>>::new(), Vec::new());
     let new = creations.iter().filter(|it| it.existing.is_none()).filter_map(|it| it.rows.first());
     for name in new.map(|row| row.topic).filter(|name| name.contains(['.', '_'])) {
         let alike = by_key.entry(name.replace('.', "_")).or_default();
         found.extend(alike.first().map(|other| (name, Collision { other, exists: false })));
         alike.push(name);
     }
-    let lengths: BTreeSet<usize> = by_key.keys().map(String::len).collect();
+    let lengths: BTreeSet<usize> = by_key.keys().map(String::len).collect_by_insertion();
     let existing = current.filter(|_| !by_key.is_empty()).map_or(&[][..], |state| &state.topics);
     let mut key = String::new();
     for topic in existing.iter().filter(|it| lengths.contains(&it.name.len())) {
@@ -384,5 +386,5 @@ fn collisions<'a>(
         let alike = by_key.get(&key).into_iter().flatten();
         found.extend(alike.map(|name| (*name, Collision { other: &topic.name, exists: true })));
     }
-    found
+    found.into()
 }

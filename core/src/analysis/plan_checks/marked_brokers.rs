@@ -10,6 +10,7 @@ use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, Topics, located, topics_of},
     cluster::BrokerId,
     error::{Error, are, count_of, named},
+    sorting::OrderBy as _,
     state::{ClusterState, Coverage, Leader, Marks, PlanGoal, Row, broker_list_text, is_internal, missing},
 };
 
@@ -79,7 +80,7 @@ pub(super) fn emptied_in_service(
     if !goal.is_none() || known.coverage != Coverage::Complete {
         return Ok(None);
     }
-    let (mut emptied, mut keeping, mut planned) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let (mut emptied, mut keeping, mut planned) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     for row in moves.iter().filter(|row| !is_internal(row.topic)) {
         let Some((_, now)) = located(topics, row) else { continue };
         // A broker that loses only what the rule forbids there is being isolated, and not drained.
@@ -87,15 +88,18 @@ pub(super) fn emptied_in_service(
         let misplaced = judge.misplaced(judge.set_for(row.topic, row.partition)?, &removed);
         emptied.extend(missing(&removed, &misplaced));
         keeping.extend(row.replicas.iter().copied());
-        planned.insert(row.key());
+        planned.push(row.key());
     }
+    planned.order_by(Ord::cmp);
     emptied.retain(|id| !keeping.contains(id) && judge.is_up(*id) && !judge.marks().is_retiring(*id));
     for topic in current.topics.iter().filter(|topic| !is_internal(&topic.name)) {
         if emptied.is_empty() {
             break;
         }
-        for now in
-            topic.partitions.iter().filter(|now| !planned.contains(&(topic.name.as_str(), now.partition)))
+        for now in topic
+            .partitions
+            .iter()
+            .filter(|now| planned.binary_search(&(topic.name.as_str(), now.partition)).is_err())
         {
             for id in &now.replicas {
                 emptied.remove(id);

@@ -25,6 +25,7 @@ use crate::{
         ignored_rules, place_of, unknowns,
     },
     error::{Error, listed},
+    sorting::CollectByInsertion as _,
     state::{ClusterState, Coverage, NO_SIZES, PlacementDetails, Row, sort_rows},
 };
 
@@ -149,7 +150,7 @@ impl Review {
         let unlisted = found.extract_if(.., |it| {
             it.code == FindingCode::UnknownPartition && !it.topic.as_deref().is_some_and(knows_count)
         });
-        let unlisted: BTreeSet<_> = unlisted.filter_map(|finding| finding.topic).collect();
+        let unlisted: BTreeSet<_> = unlisted.filter_map(|finding| finding.topic).collect_by_insertion();
         if !unlisted.is_empty() {
             self.skip(NotChecked::UNLISTED);
         }

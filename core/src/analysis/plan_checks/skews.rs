@@ -12,6 +12,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, named},
+    sorted_map::SortedMap,
     state::{ClusterState, PlanGoal, Row},
 };
 
@@ -28,7 +29,7 @@ fn carried<'j>(
     judge: &'j Judge<'_>,
     current: &ClusterState,
 ) -> Result<Vec<Carried<'j>>, Error> {
-    let mut by_topic: BTreeMap<&str, BTreeMap<i32, &[BrokerId]>> = BTreeMap::new();
+    let mut by_topic: BTreeMap<&str, Vec<(i32, &[BrokerId])>> = BTreeMap::new();
     for rows in plan.chunk_by(|left, right| left.topic == right.topic) {
         let planned = by_topic.entry(rows.first().map_or("", |row| row.topic)).or_default();
         planned.extend(rows.iter().map(|row| (row.partition, row.replicas)));
@@ -38,12 +39,12 @@ fn carried<'j>(
         .map(|members| Carried { before: SetCount::new(members), after: SetCount::new(members) })
         .collect();
     for topic in &current.topics {
-        let rows = by_topic.get(topic.name.as_str());
+        let rows = by_topic.get(topic.name.as_str()).cloned().map(SortedMap::from);
         for now in &topic.partitions {
             let Some(set) = sets.get_mut(judge.set_for(&topic.name, now.partition)?) else { continue };
             let target = now.target();
             set.before.add(&target);
-            let planned = rows.and_then(|rows| rows.get(&now.partition));
+            let planned = rows.as_ref().and_then(|rows| rows.get(&now.partition));
             set.after.add(planned.copied().unwrap_or(&target));
         }
     }

@@ -1,14 +1,12 @@
 //! The disk capacity of each broker, and how much of it a plan may use.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, vec::Vec};
 
 use crate::{
     cluster::BrokerId,
     setter::setter,
-    sorting::CollectByInsertion as _,
+    sorted_map::SortedMap,
+    sorting::{CollectByInsertion as _, OrderBy as _},
     state::{DiskCapacity, Sizes},
 };
 
@@ -42,35 +40,70 @@ pub(crate) struct Volumes {
     pub(crate) most_free: i128,
 }
 
-/// Returns the replica bytes of each broker that reported its directories, and its volumes if they are known.
-pub(crate) fn broker_volumes(
-    sizes: &Sizes,
-    capacities: &[DiskCapacity],
-) -> BTreeMap<BrokerId, (i128, Option<Volumes>)> {
-    let logs = sizes.dir_bytes().map(|(dir, bytes)| ((dir.broker, dir.log_dir.as_str()), bytes));
+/// What one broker has on its disks.
+pub(super) struct BrokerVolumes {
+    pub(super) broker: BrokerId,
+    pub(super) replica_bytes: i128,
+    /// `None` unless the capacity of every readable directory is known.
+    pub(super) volumes: Option<Volumes>,
+}
+
+/// A log directory that has not failed.
+pub(super) struct ReadableDir<'s> {
+    /// Its index in [`Sizes::dirs`].
+    pub(super) index: usize,
+    pub(super) broker: BrokerId,
+    pub(super) path: &'s str,
+    pub(super) replica_bytes: i128,
+    /// The total and the free bytes of its volume, if they are known.
+    pub(super) capacity: Option<(i128, i128)>,
+}
+
+/// Returns the directories that have not failed, sorted by broker, capacity and path.
+///
+/// If a directory has several capacities, the last one counts. A total of 0 means that it is unknown.
+pub(super) fn readable_dirs<'s>(
+    sizes: &'s Sizes,
+    capacities: &mut dyn Iterator<Item = &DiskCapacity>,
+) -> Vec<ReadableDir<'s>> {
     let failed: BTreeSet<_> =
         sizes.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect_by_insertion();
-    let capacities: BTreeMap<_, _> = capacities
-        .iter()
-        .map(|dir| ((dir.broker, dir.log_dir.as_str()), (dir.total_bytes.get(), dir.usable_bytes.get())))
-        .collect_by_insertion();
-    let mut alike: BTreeMap<_, Vec<i128>> = BTreeMap::new();
-    for (key, bytes) in logs.filter(|(key, _)| !failed.contains(key)) {
-        alike.entry((key.0, capacities.get(&key).filter(|(total, _)| *total > 0))).or_default().push(bytes);
+    let capacities: SortedMap<_, _> =
+        capacities.map(|dir| ((dir.broker, dir.log_dir.as_str()), dir)).collect();
+    let mut dirs = Vec::new();
+    for (index, (dir, replica_bytes)) in sizes.dir_bytes().enumerate() {
+        let key = (dir.broker, dir.log_dir.as_str());
+        if !failed.contains(&key) {
+            let known = capacities.get(&key).filter(|it| it.total_bytes.get() > 0);
+            let capacity = known.map(|it| (it.total_bytes.get(), it.usable_bytes.get()));
+            dirs.push(ReadableDir { index, broker: dir.broker, path: &dir.log_dir, replica_bytes, capacity });
+        }
     }
-    let mut brokers = BTreeMap::new();
-    for ((broker, capacity), dirs) in alike {
-        let (bytes, volumes) = brokers.entry(broker).or_insert((0, Some(Volumes::default())));
-        let logs: i128 = dirs.iter().sum();
-        *bytes += logs;
-        *volumes = volumes.zip(capacity).map(|(sum, &(total, free))| {
-            let count = if is_one_volume(dirs.iter().copied()) { 1 } else { dirs.len() as i128 };
-            Volumes {
-                total: sum.total + count * total,
-                other: sum.other + count * (total - free).max(0) - logs,
-                most_free: sum.most_free.max(free),
-            }
-        });
+    dirs.order_by_key(|dir| (dir.broker, dir.capacity, dir.path));
+    dirs
+}
+
+/// Returns the brokers that have a readable directory, sorted by id.
+pub(super) fn broker_volumes(sizes: &Sizes, capacities: &[DiskCapacity]) -> Vec<BrokerVolumes> {
+    let mut brokers = Vec::new();
+    for dirs in
+        readable_dirs(sizes, &mut capacities.iter()).chunk_by(|left, right| left.broker == right.broker)
+    {
+        let Some(&ReadableDir { broker, .. }) = dirs.first() else { continue };
+        let mut sum = BrokerVolumes { broker, replica_bytes: 0, volumes: Some(Volumes::default()) };
+        for alike in dirs.chunk_by(|left, right| left.capacity == right.capacity) {
+            let bytes = alike.iter().map(|dir| dir.replica_bytes);
+            let logs: i128 = bytes.clone().sum();
+            let count = if is_one_volume(bytes) { 1 } else { alike.len() as i128 };
+            let capacity = alike.first().and_then(|dir| dir.capacity);
+            sum.replica_bytes += logs;
+            sum.volumes = sum.volumes.zip(capacity).map(|(volumes, (total, free))| Volumes {
+                total: volumes.total + count * total,
+                other: volumes.other + count * (total - free).max(0) - logs,
+                most_free: volumes.most_free.max(free),
+            });
+        }
+        brokers.push(sum);
     }
     brokers
 }

@@ -4,19 +4,16 @@
 //! volume can fill up while the broker has room. The prediction assumes that replicas are created in the order of the
 //! plan, before any old one is deleted.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    format,
-    string::String,
-    vec,
-    vec::Vec,
-};
+use alloc::{format, string::String, vec, vec::Vec};
 
-use super::{capacity::is_one_volume, sizes::TopicSizes};
+use super::{
+    capacity::{is_one_volume, readable_dirs},
+    sizes::TopicSizes,
+};
 use crate::{
     analysis::{Finding, FindingCode, Severity, Share},
     cluster::BrokerId,
-    sorting::CollectByInsertion as _,
+    sorted_map::SortedMap,
     state::{DiskCapacity, PartitionState, Sizes},
     value::brief,
 };
@@ -93,48 +90,49 @@ impl Broker {
 
 /// The brokers with several volumes, all of known capacity.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Directories(BTreeMap<BrokerId, Broker>);
+pub(crate) struct Directories(SortedMap<BrokerId, Broker>);
 
 impl Directories {
     pub(super) fn new(sizes: &Sizes, capacities: &[DiskCapacity]) -> Self {
-        let failed: BTreeSet<_> =
-            sizes.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect_by_insertion();
-        let capacities: BTreeMap<_, _> = (capacities.iter().filter(|dir| dir.total_bytes.get() > 0))
-            .map(|dir| ((dir.broker, dir.log_dir.as_str()), (dir.total_bytes.get(), dir.usable_bytes.get())))
-            .collect_by_insertion();
-        let mut listed: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (at, (dir, bytes)) in sizes.dir_bytes().enumerate() {
-            let key = (dir.broker, dir.log_dir.as_str());
-            if !failed.contains(&key) {
-                listed.entry(dir.broker).or_default().push((capacities.get(&key), &dir.log_dir, at, bytes));
-            }
-        }
-        listed.retain(|_, dirs| dirs.len() > 1 && dirs.iter().all(|(capacity, ..)| capacity.is_some()));
-        if listed.is_empty() {
+        let dirs = readable_dirs(sizes, &mut capacities.iter().filter(|dir| dir.total_bytes.get() > 0));
+        let mut listed = dirs
+            .chunk_by(|left, right| left.broker == right.broker)
+            .filter(|dirs| dirs.len() > 1 && dirs.iter().all(|dir| dir.capacity.is_some()))
+            .peekable();
+        if listed.peek().is_none() {
             return Self::default();
         }
         let mut logs = vec![0; sizes.dirs.len()];
         for log in sizes.topics().flat_map(|(_, logs)| logs) {
             logs.get_mut(log.dir as usize).into_iter().for_each(|count| *count += 1);
         }
-        let mut brokers = BTreeMap::new();
-        for (id, mut dirs) in listed {
+        let mut brokers = Vec::new();
+        for dirs in listed {
             let mut broker = Broker::default();
-            dirs.sort_unstable();
-            for alike in dirs.chunk_by(|left, right| left.0 == right.0) {
-                let is_shared = is_one_volume(alike.iter().map(|(.., bytes)| *bytes));
-                for (position, &(capacity, path, at, _)) in alike.iter().enumerate() {
-                    if let Some(&(total, free)) = capacity.filter(|_| position == 0 || !is_shared) {
+            for alike in dirs.chunk_by(|left, right| left.capacity == right.capacity) {
+                let is_shared = is_one_volume(alike.iter().map(|dir| dir.replica_bytes));
+                for (position, dir) in alike.iter().enumerate() {
+                    if let Some((total, free)) = dir.capacity.filter(|_| position == 0 || !is_shared) {
                         let used = (total - free).max(0);
-                        broker.volumes.push(Volume { path: path.clone(), total, used, ..Volume::default() });
+                        broker.volumes.push(Volume {
+                            path: dir.path.into(),
+                            total,
+                            used,
+                            ..Volume::default()
+                        });
                     }
-                    let (logs, volume) = (logs.get(at).copied().unwrap_or(0), broker.volumes.len() - 1);
-                    broker.directories.push(Directory { path: path.clone(), logs, volume });
+                    let (logs, volume) =
+                        (logs.get(dir.index).copied().unwrap_or(0), broker.volumes.len() - 1);
+                    broker.directories.push(Directory { path: dir.path.into(), logs, volume });
                 }
             }
-            brokers.extend((broker.volumes.len() > 1).then_some((id, broker)));
+            if broker.volumes.len() > 1
+                && let Some(dir) = dirs.first()
+            {
+                brokers.push((dir.broker, broker));
+            }
         }
-        Self(brokers)
+        Self(brokers.into())
     }
 
     /// Returns the room on a broker's fullest volume times the number of volumes, if it has several.

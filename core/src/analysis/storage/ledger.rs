@@ -1,18 +1,18 @@
 //! Tracks each broker's disk use while plans run. Kafka deletes an old replica only after the new one has caught up, so a
 //! broker may receive everything in a plan before it frees anything.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    capacity::{DiskLimits, Volumes, broker_volumes},
+    capacity::{BrokerVolumes, DiskLimits, Volumes, broker_volumes},
     directories::{Directories, Usage},
     sizes::TopicSizes,
 };
 use crate::{
     analysis::{Finding, FindingCode, NotChecked, Severity, Share, fair_share::Holding, size_text},
     cluster::BrokerId,
-    sorting::CollectByInsertion as _,
+    sorted_map::SortedMap,
     state::{ClusterState, PartitionState, Sizes, TopicState, missing},
     value::Decimal,
 };
@@ -82,7 +82,7 @@ struct Account {
 /// The disk use of the brokers that reported their log directories.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ledger {
-    accounts: BTreeMap<BrokerId, Account>,
+    accounts: SortedMap<BrokerId, Account>,
     pub(crate) directories: Directories,
     max_percent: Option<u32>,
     lacks_sizes: bool,
@@ -93,9 +93,10 @@ impl Ledger {
     /// Starts from the current use, plus what new and lagging replicas have yet to copy.
     pub(crate) fn new(current: &ClusterState, sizes: &Sizes, limits: &DiskLimits) -> Self {
         let brokers = broker_volumes(sizes, &limits.capacities);
-        let account = |(bytes, volumes)| Account { volumes, before: bytes, now: bytes, ..Account::default() };
-        let mut accounts: BTreeMap<_, _> =
-            brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect_by_insertion();
+        let account = |&BrokerVolumes { broker, replica_bytes, volumes }| {
+            (broker, Account { volumes, before: replica_bytes, now: replica_bytes, ..Account::default() })
+        };
+        let mut accounts: SortedMap<_, _> = brokers.iter().map(account).collect();
         for topic in current.topics.iter().take(if accounts.is_empty() { 0 } else { usize::MAX }) {
             let mut of_topic = None;
             for now in topic.partitions.iter().filter(|now| now.may_lag()) {
@@ -296,7 +297,7 @@ impl Ledger {
         };
         let (allowed, preferred) = (self.allowed_percent(), self.preferred_percent());
         let mut findings = Vec::new();
-        for (id, account) in &self.accounts {
+        for (id, account) in self.accounts.iter() {
             let of_volume = self.directories.finding(*id, allowed, preferred, is_ordered);
             // Among equals the last one wins, which is that of the whole broker.
             let candidates = of_volume.into_iter().chain(finding(id, account, account.peak));

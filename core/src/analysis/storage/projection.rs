@@ -10,6 +10,7 @@ use super::capacity::is_one_volume;
 use crate::{
     analysis::{place_of, topics_of},
     cluster::BrokerId,
+    sorted_map::SortedMap,
     sorting::{CollectByInsertion as _, OrderBy as _},
     state::{ClusterState, DiskCapacity, Log, PlacementDetails, Plan, PlanEntry, Sizes},
 };
@@ -145,9 +146,9 @@ fn usable_dirs(sizes: &Sizes) -> BTreeMap<BrokerId, Vec<u32>> {
 
 /// Subtracts the growth of each volume from its free space, which stays between 0 and the volume's size.
 fn update_free_space(capacities: &mut [DiskCapacity], before: &Sizes, after: &Sizes) {
-    let bytes: BTreeMap<_, _> = (before.dir_bytes().zip(after.dir_bytes()))
+    let bytes: SortedMap<_, _> = (before.dir_bytes().zip(after.dir_bytes()))
         .map(|((dir, before), (_, after))| ((dir.broker, dir.log_dir.as_str()), (before, after - before)))
-        .collect_by_insertion();
+        .collect();
     let figures = |disk: &DiskCapacity| (disk.broker, disk.total_bytes.get(), disk.usable_bytes.get());
     let mut known = Vec::new();
     for disk in capacities {

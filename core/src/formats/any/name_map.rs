@@ -32,6 +32,7 @@ use crate::{
         },
     },
     limits::{MAX_BROKERS, MAX_JSON_BYTES},
+    sorting::CollectByInsertion as _,
     state::{ClusterFacts, Labels, Part},
     value::{Field, Top, Value, checked_text, opens_json, quoted},
 };
@@ -89,7 +90,10 @@ fn with_labels(source: &str, facts: ClusterFacts<'static>) -> Result<(Labels, Cl
         .ok_or_else(|| missing_part(source, &facts.snapshot, Part::Brokers))?;
     let name = |it: &Broker| if source == "racks" { it.rack.name().map(Into::into) } else { it.pod.clone() };
     Ok((
-        Labels { names: brokers.iter().map(|broker| (broker.id, name(broker))).collect(), is_by_id: false },
+        Labels {
+            names: brokers.iter().map(|broker| (broker.id, name(broker))).collect_by_insertion(),
+            is_by_id: false,
+        },
         facts,
     ))
 }
@@ -150,7 +154,7 @@ pub(super) fn labels_in(source: &str, text: &str) -> Result<Labels, Error> {
 /// Returns broker sets as pods.
 pub(super) fn labels_of(sets: &[BrokerSetEntry]) -> Labels {
     let names = sets.iter().flat_map(|set| set.brokers.iter().map(|id| (*id, Some(set.id.clone()))));
-    Labels { names: names.collect(), is_by_id: false }
+    Labels { names: names.collect_by_insertion(), is_by_id: false }
 }
 
 /// Returns whether a text is a JSON map from names to broker ids, or the reverse.

@@ -11,6 +11,7 @@ use crate::{
     analysis::{Finding, FindingCode, InputFindings, Known, Proposal, Review, Severity},
     error::count_of,
     planning::ruled_cluster::RuledCluster,
+    sorting::CollectByInsertion as _,
 };
 
 impl Placement {
@@ -56,10 +57,11 @@ impl Placement {
     pub(crate) fn set_check(&mut self, check: PlacementCheck) {
         // Only the check knows whether the growth is allowed.
         self.warnings.retain(|warning| warning.kind != WarningKind::ProtectedTopic);
-        let unplaced: BTreeSet<_> = self.details().unplaced.into_iter().map(|it| it.topic).collect();
+        let unplaced: BTreeSet<_> =
+            self.details().unplaced.into_iter().map(|it| it.topic).collect_by_insertion();
         let (own, mut narrow) = (self.warnings.len(), 0_u64);
         let manual: BTreeSet<String> =
-            self.placed().filter(|(_, it)| it.manual).map(|(name, _)| name.into()).collect();
+            self.placed().filter(|(_, it)| it.manual).map(|(name, _)| name.into()).collect_by_insertion();
         let mut broken = Vec::new();
         // Too few racks are only an info of the check, but whoever places a topic there should see it.
         let is_shown = |it: &&Finding| {

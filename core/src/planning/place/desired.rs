@@ -15,6 +15,7 @@ use crate::{
     cluster::BrokerId,
     error::{listed, plural},
     formats::Joined,
+    sorting::CollectByInsertion as _,
     state::{DesiredTopic, TopicState},
     value::{Note, NoteCode, brief},
 };
@@ -133,7 +134,7 @@ pub(crate) fn is_same(left: &str, right: &str) -> bool {
             .split(',')
             .map(normal)
             .map(|it: String| if it == "0" { String::new() } else { it })
-            .collect::<BTreeSet<_>>()
+            .collect_by_insertion::<BTreeSet<_>>()
     };
     left == right || items(left) == items(right)
 }
