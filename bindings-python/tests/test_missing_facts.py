@@ -18,12 +18,14 @@ PODS = {"canary": [1, 2, 3], "stable": [4, 5, 6]}
 
 
 def page(names, count):
-    """Returns a response of kafka-ui."""
+    """Returns a response of kafka-ui. The first page also has an internal topic, as a whole listing does."""
 
     def row(at, replicas):
         return {"partition": at, "leader": replicas[0], "replicas": [{"broker": id, "inSync": True} for id in replicas]}
 
     topics = [{"name": it, "partitions": [row(at, ids) for at, (ids, _) in enumerate(TOPICS[it])]} for it in names]
+    if "t0" in names:
+        topics.append({**topics[0], "name": "__consumer_offsets"})
     return {"pageCount": count, "topics": topics}
 
 

@@ -104,6 +104,9 @@ WRITTEN = {
         '"replicas":[{"id":1},{"nodeId":2}],"isr":[1],"offlineReplicas":[]}]}]',
         "console": '{"topicName":"t","partitions":[{"id":0,"replicas":[1,2],"inSyncReplicas":[1],"leader":1},'
         '{"id":1,"partitionError":"e","replicas":null}]}',
+        "akhq": '{"total":2,"after":"?show=ALL","results":[{"name":"t","partitions":[{"id":0,"leader":{"id":1},'
+        '"nodes":[{"id":1,"rack":"a","inSyncReplicas":true}],'
+        '"logDir":[{"brokerId":1,"path":"/d","topic":"t","partition":0,"size":5,"future":false}]}]}]}',
         "kafka-ui": '{"name":"t","partitions":[{"partition":0,"replicas":[{"broker":1,"inSync":true}]}]}',
         "snake": '{"topics":[{"topic":"t","error_code":0,"partitions":[{"partition":0,"leader":1,"leader_epoch":0,'
         '"replicas":[1],"isr":[1],"offline_replicas":[]}]}],"brokers":[]}',

@@ -47,6 +47,7 @@ mod api_versions;
 mod broker_list;
 mod client_calls;
 mod configs;
+mod consoles;
 mod cruise_control;
 mod describe;
 mod group_members;

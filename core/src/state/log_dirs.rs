@@ -5,6 +5,9 @@ use serde::Serialize;
 
 use crate::{cluster::BrokerId, sorting::OrderBy as _, value::as_decimal};
 
+/// Stands for the directory of a log whose source does not name it. Kafka's plans use the same word.
+pub(crate) const ANY_DIR: &str = "any";
+
 /// The log directories reported by brokers, and the replicas in them.
 ///
 /// `dirs` names every directory that occurs in `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`.

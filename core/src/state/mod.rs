@@ -66,12 +66,13 @@ pub(crate) use config_names::*;
 pub(crate) use disk_log::SharedName;
 pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub(crate) use facts::{
-    ClusterFacts, Configs, Coverage, Labels, Listing, Origin, Overrides, Page, PartNotes, Rank, Scope,
-    Source, Subject,
+    ClusterFacts, Configs, Coverage, Labels, Listing, ONLY_CLEANUP_POLICY, ONLY_SUMS, Origin, Overrides,
+    Page, PartNotes, Rank, Scope, Source, Subject,
 };
 pub use group::{Group, GroupType};
 pub(crate) use ids::ids_where;
 pub use ids::{broker_list_text, missing, repeated};
+pub(crate) use log_dirs::ANY_DIR;
 pub use log_dirs::{FailedLogDir, LogDir, LogDirs, ReplicaSize};
 pub(crate) use manual_assignment::{ManualCounts, manual_assignment};
 pub(crate) use marks::Marks;

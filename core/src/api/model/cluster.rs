@@ -286,8 +286,10 @@ impl<'a> ClusterModel<'a> {
     pub(crate) fn current(&self) -> Result<&ClusterState, Error> {
         match self.topics() {
             Some(state) if state.topics.is_empty() && !self.details.has_all_topics() => {
-                let what =
-                    "not authorized to describe any topic; grant the Describe permission on all topics";
+                let what = match self.notes.partial_view() {
+                    Some(note) if self.scope.topics != Origin::Snapshot => &note.message,
+                    _ => "not authorized to describe any topic; grant the Describe permission on all topics",
+                };
                 Err(refused("current", ErrorCode::InvalidRequest, what, &"0 topics"))
             }
             Some(state) => Ok(state),

@@ -12,6 +12,7 @@ use crate::{
     error::Error,
     formats::{
         GenerateOutput,
+        consoles::{Response, add_page_of},
         cruise_control::broker_sets::sets_from,
         msk::msk_brokers_from,
         records::{
@@ -23,7 +24,7 @@ use crate::{
         tool_brokers::tool_brokers_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TOPICS},
-    state::{BROKER_RACK, ClusterFacts, Origin, Page, Part, Scope, Sizes},
+    state::{BROKER_RACK, ClusterFacts, Origin, Page, Part, Rank, Scope, Sizes},
     value::{Field, Note, NoteCode, Object, Value},
 };
 
@@ -65,6 +66,8 @@ impl Shape {
         let is_map = |name| matches!(value.at(name), Some(Value::Map(_)));
         if has(value, &["format"]) && has(value, &["what"]) {
             Some(Self::Parsed)
+        } else if has_config_lists(value) {
+            Some(Self::Configs)
         } else if is_of_tool(value) {
             Some(Self::Part(Part::Brokers))
         } else if quorum_partition(value).is_some() {
@@ -98,6 +101,14 @@ impl Shape {
     }
 }
 
+/// Returns whether the value has a console's configs by topic. A topic's name may be a key that marks another shape.
+fn has_config_lists(value: &Value) -> bool {
+    let by_topic = get(value, "topic").map(Value::entries).unwrap_or_default();
+    by_topic.iter().any(|(_, configs)| {
+        first(configs).is_some_and(|config| has(config, &["source"]) && has(config, &["name"]))
+    })
+}
+
 /// Returns whether another tool has listed these brokers. Any topics beside them hide the preferred leaders.
 pub(super) fn is_of_tool(value: &Value) -> bool {
     has(value, &["hosts", "data", "clusterName", "Controller", "NodeInfoList", "nodeInfoList"])
@@ -107,6 +118,7 @@ pub(super) fn is_of_tool(value: &Value) -> bool {
 /// Returns whether a member of a list is an input of its own, and not one record of the list.
 pub(super) fn is_input(value: &Value) -> bool {
     match value {
+        Value::Map(_) if Response::of(value).is_some_and(Response::is_wrapper) => true,
         Value::Map(_) => Shape::of(value).is_some_and(|_| !has(value, &["id"]) || has(value, &["brokers"])),
         other => matches!(other, Value::List(_) | Value::Text(_)),
     }
@@ -127,6 +139,25 @@ const fn fields_of(part: Part) -> &'static [&'static str] {
         Part::LogDirs => &["logDirs"],
         Part::Groups => &["groups"],
     }
+}
+
+/// Reads the response of a web console. Returns `None` for any other data.
+pub(super) fn read_response(field: &Field<'_>, hints: Hints) -> Result<Option<Input>, Error> {
+    // Groups have a name and topics too.
+    let Some(response) = Response::of(field.value()).filter(|_| hints.part != Some(Part::Groups)) else {
+        return Ok(None);
+    };
+    let facts = response.read(field)?;
+    let format = if facts.has(Part::Topics) {
+        Format::State
+    } else if facts.has(Part::Brokers) {
+        Format::Brokers
+    } else if facts.has(Part::LogDirs) {
+        Format::LogDirs
+    } else {
+        return Ok(Some(Input::whole(Format::Snapshot, "a console's description of configs", facts)));
+    };
+    Ok(Some(Input::of_facts(format, facts)))
 }
 
 /// Reads data of this shape. If it stands for a part that it lacks, that part's reader reports the error.
@@ -257,27 +288,37 @@ fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, E
         if hints.part != Some(part) && !(is_possible && fields_of(part).iter().any(is_listed)) {
             continue;
         }
-        let source =
-            if part == Part::Groups || part == Part::LogDirs { object.get(part.name())? } else { None };
-        match add_part(&source.unwrap_or(*field), part, &mut facts, &mut notes) {
+        let list = object.get(part.name())?;
+        let response = list.filter(|_| shape == Shape::Cluster).map(|it| read_response(&it, Hints::of(part)));
+        let read = if let Some(response) = response.and_then(Result::transpose) {
+            // A program has put the records of a console into an object of its own.
+            let rank = Rank::Input { field: part.name(), name: part.name() };
+            response.and_then(|input| facts.merge(input.facts, rank))
+        } else {
+            let source = list.filter(|_| part == Part::Groups || part == Part::LogDirs);
+            add_part(&source.unwrap_or(*field), part, &mut facts, &mut notes).map(drop)
+        };
+        match read {
             Err(error) if hints.part.is_some_and(|wanted| wanted != part) => {
                 notes.push(Note::new(
                     NoteCode::FieldsIgnored,
                     format_args!("ignored the {}: {error}", part.name()),
                 ));
             }
-            read => drop(read?),
+            read => read?,
         }
     }
     if facts.has(Part::Topics) {
         facts.snapshot.brokers.take_if(|brokers| brokers.is_empty() && hints.part != Some(Part::Brokers));
-        if let Some(page) = page_of(value) {
+        add_page_of(value, &mut facts);
+        if let Some(page) = cursor_in(value) {
             facts.add_page(page);
         }
     }
-    facts.snapshot.cluster_id = cluster_id_in(value);
-    facts.snapshot.settings =
-        object.get("settings")?.as_ref().map(settings_from).transpose()?.unwrap_or_default();
+    facts.snapshot.cluster_id = cluster_id_in(value).or(facts.snapshot.cluster_id.take());
+    if let Some(settings) = object.get("settings")? {
+        facts.snapshot.settings = settings_from(&settings)?;
+    }
     facts.other_notes = notes_of_result(value, &[NoteCode::RuleUnknown]);
     let format = if facts.has(Part::Topics) { Format::State } else { Format::Brokers };
     let mut input = Input::of_facts(format, facts);
@@ -287,12 +328,8 @@ fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, E
     Ok(input.with_notes(notes, hints))
 }
 
-/// Recognizes a page of kafka-ui's topics, or of a response to `DescribeTopicPartitions`.
-fn page_of(listing: &Value) -> Option<Page> {
-    if let Some(Value::Int(count @ 2..)) = listing.at("pageCount") {
-        let first = get(listing, "topics").and_then(first).and_then(|topic| topic.text_at("name"));
-        return Some(Page::OneOf { count: *count, first: first.map(Into::into) });
-    }
+/// Recognizes a page of a response to `DescribeTopicPartitions`.
+fn cursor_in(listing: &Value) -> Option<Page> {
     let cursor = get(listing, "nextCursor")?;
     let Value::Int(partition) = cursor.at("partitionIndex")? else { return None };
     Some(Page::Before { topic: cursor.text_at("topicName")?.into(), partition: *partition })

@@ -58,7 +58,10 @@ impl Input {
 
     /// Creates an input from facts, which need a snapshot only if they are more than its format usually has.
     pub(super) fn of_facts(format: Format, facts: ClusterFacts<'static>) -> Self {
-        let is_whole = !facts.snapshot.disks.is_empty() || facts.snapshot.settings.if_any().is_some();
+        let has_topics_and_sizes = format == Format::State && facts.has(Part::LogDirs);
+        let is_whole = has_topics_and_sizes
+            || !facts.snapshot.disks.is_empty()
+            || facts.snapshot.settings.if_any().is_some();
         Self { is_whole, ..Self::whole(format, format.what(), facts) }
     }
 

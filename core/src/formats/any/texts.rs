@@ -5,7 +5,7 @@ use alloc::{sync::Arc, vec::Vec};
 use super::{
     brokers::{read_json_brokers, read_listed},
     content::{Content, sets_of},
-    data::{Shape, read_data},
+    data::{Shape, read_data, read_response},
     input::{Hints, Input},
     name_map::{is_name_map, labels_in},
     several::read_several,
@@ -18,6 +18,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::{
         SettingsFile,
+        consoles::Response,
         cruise_control::{self, broker_sets, proposals},
         log_dirs::parse_sizes,
         parse_broker_list, parse_describe, parse_generate, parse_in_flight, parse_kcat_json, parse_kcat_text,
@@ -48,6 +49,8 @@ pub(crate) fn read_text(source: &str, text: &str, hints: Hints) -> Result<Input,
 pub(super) fn read_json_text(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
     let input = if is_snapshot(text) {
         snapshot_input(source, text)?
+    } else if let Some(input) = response_in(source, text, hints)? {
+        input
     } else {
         let text = checked_text(source, text, MAX_TEXT_BYTES)?;
         let format = Format::of(text);
@@ -61,6 +64,17 @@ pub(super) fn read_json_text(source: &str, text: &str, hints: Hints) -> Result<I
         })?
     };
     with_valid_brokers(source, input.with_part(source, hints)?, hints)
+}
+
+/// Reads a text that is the response of a web console. Returns `None` for any other, and for invalid JSON.
+fn response_in(source: &str, text: &str, hints: Hints) -> Result<Option<Input>, Error> {
+    let text = text.trim_start_matches('\u{feff}');
+    if text.len() > MAX_JSON_BYTES || !opens_json(text.trim_start()) || !Response::may_be_in(text) {
+        return Ok(None);
+    }
+    let Ok(value) = Value::from_json(source, text) else { return Ok(None) };
+    let input = read_response(&Top::of_text(source, &value).field(), hints)?;
+    Ok(input.filter(|input| hints.format.is_none_or(|format| format == input.format)))
 }
 
 fn snapshot_input(source: &str, text: &str) -> Result<Input, Error> {
@@ -99,6 +113,9 @@ fn detect(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
         text.starts_with('[') && !text.trim_end().contains('\n') && hints.part != Some(Part::LogDirs);
     let limit = if is_list { MAX_JSON_BYTES } else { MAX_TEXT_BYTES };
     let text = &*as_printed(checked_text(source, text, limit)?);
+    if let Some(input) = response_in(source, text, hints)? {
+        return Ok(input);
+    }
     if hints.format.is_none()
         && let Some(supplement) = Supplement::take(source, text)?
     {
@@ -182,6 +199,12 @@ fn read_format(
     notes: &mut Vec<Note>,
 ) -> Result<Input, Error> {
     let text = &*json_alone(source, text, format, notes)?;
+    // The response may have been between other lines.
+    if !notes.is_empty()
+        && let Some(input) = response_in(source, text, hints)?
+    {
+        return Ok(input);
+    }
     let is_json =
         format == Some(Format::State) || opens_json(text.trim_start()) && Table::find(text).is_none();
     // A result of `parse` has the keys of these formats, but not their form.

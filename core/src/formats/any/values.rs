@@ -3,14 +3,17 @@
 use alloc::{borrow::Cow, string::ToString as _};
 
 use super::{
-    data::{Shape, is_input, read_data},
+    data::{Shape, is_input, read_data, read_response},
     input::{Hints, Input},
     snapshot::{after_first_key, opens_snapshot},
     texts::read_text,
 };
 use crate::{
     error::Error,
-    formats::text::{Format, Joined, is_server_properties, or_file_name},
+    formats::{
+        consoles::Response,
+        text::{Format, Joined, is_server_properties, or_file_name},
+    },
     limits::{MAX_BROKERS, MAX_TEXT_BYTES},
     state::Part,
     value::{Field, ToJson as _, Value, opens_json},
@@ -31,6 +34,9 @@ pub(super) fn read_input_with(
     read_text: TextReader,
 ) -> Result<Input, Error> {
     let (value, source) = (field.value(), field.path());
+    if let Some(input) = read_response(field, hints)? {
+        return input.with_part(&source, hints);
+    }
     let is_data = matches!(value, Value::List(_) | Value::Map(_));
     let text = match value.text_at("snapshot").filter(|_| value.at("inputs").is_some()) {
         Some(merged) => Cow::Borrowed(merged),
@@ -76,7 +82,12 @@ impl Input {
     /// Returns whether a list holds several inputs, and not the records of one.
     pub(crate) fn is_several(value: &Value) -> bool {
         let Value::List(items) = value else { return false };
-        let has_records = || Shape::of(value).is_some() || Format::of_value(value).is_some();
+        let response = Response::of(value);
+        if response.is_some_and(|response| response.has_records(items)) {
+            return false;
+        }
+        let has_records =
+            || response.is_some() || Shape::of(value).is_some() || Format::of_value(value).is_some();
         items.iter().any(is_input) || matches!(items.first(), Some(Value::Map(_))) && !has_records()
     }
 }

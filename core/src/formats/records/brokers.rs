@@ -11,7 +11,7 @@ use crate::{
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     state::{ClusterFacts, unknown_broker},
-    value::{Field, Value},
+    value::{Field, Object, Value},
 };
 
 /// Reads brokers: a list of records or ids, a map from id to record, or a client's description of a cluster that has either.
@@ -78,7 +78,15 @@ fn broker_from(field: &Field<'_>, key: Option<BrokerId>) -> Result<Broker, Error
     {
         return Ok(unknown_broker(id));
     }
-    let object = field.object("a broker", BROKER)?;
+    broker_in(&field.object("a broker", BROKER)?, key)
+}
+
+/// Reads a broker of a web console, which has many fields that are of no use here.
+pub(crate) fn console_broker_from(field: &Field<'_>) -> Result<Broker, Error> {
+    broker_in(&field.open_object("a broker")?, None)
+}
+
+fn broker_in(object: &Object<'_>, key: Option<BrokerId>) -> Result<Broker, Error> {
     let given = object.first_of(BROKER_ID)?;
     let id = match (key, given) {
         (None, None) => return Err(object.missing("id", "the broker's id")),

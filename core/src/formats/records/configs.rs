@@ -20,8 +20,8 @@ use crate::{
 };
 
 /// Kafka's ids of resource types.
-const TOPIC: i64 = 2;
-const BROKER: i64 = 4;
+pub(crate) const TOPIC_RESOURCE: i64 = 2;
+pub(crate) const BROKER_RESOURCE: i64 = 4;
 
 /// Sets a broker's config if podstripe uses it. Others may be secrets.
 pub(crate) fn set_broker_config(configs: &mut Configs, broker: &str, name: &str, value: Option<&str>) {
@@ -60,7 +60,7 @@ pub(crate) fn client_configs_from(field: &Field<'_>) -> Result<Configs, Error> {
     if let Value::Map(_) = field.value() {
         let object = field.open_object("configs")?;
         let Some(listed) = object.get("resources")? else {
-            for (kind, name) in [(TOPIC, "topic"), (BROKER, "broker")] {
+            for (kind, name) in [(TOPIC_RESOURCE, "topic"), (BROKER_RESOURCE, "broker")] {
                 let Some(by_name) = object.get(name)? else { continue };
                 for (name, entries) in by_name.entries("configs by name", MAX_TOPICS)? {
                     add_resource(&mut configs, kind, name, &entries)?;
@@ -74,13 +74,11 @@ pub(crate) fn client_configs_from(field: &Field<'_>) -> Result<Configs, Error> {
         let resource = resource.open_object("a resource with its configs")?;
         let kind = resource.wide("resourceType", "2 for a topic, or 4 for a broker")?;
         let name = resource.required("resourceName", "the topic's name or the broker's id")?;
-        let name = if kind == TOPIC { topic_name(&name)? } else { name.text("the name", MAX_NAME_BYTES)? };
+        let name =
+            if kind == TOPIC_RESOURCE { topic_name(&name)? } else { name.text("the name", MAX_NAME_BYTES)? };
         let entries = resource.first_of(&["configs", "configEntries"])?;
         let entries = entries.ok_or_else(|| resource.missing("configs", "a list of configs"))?;
-        // A user who may not see a topic's configs gets none of them, and every topic has some.
-        if !matches!(entries.value(), Value::List(items) if items.is_empty()) {
-            add_resource(&mut configs, kind, name, &entries)?;
-        }
+        add_resource(&mut configs, kind, name, &entries)?;
     }
     Ok(configs)
 }
@@ -93,7 +91,7 @@ pub(crate) fn topic_configs_from(field: &Field<'_>) -> Result<Configs, Error> {
     }
     let mut configs = Configs::default();
     for (topic, entries) in field.entries("configs by topic {name: {config: value}}", MAX_TOPICS)? {
-        add_resource(&mut configs, TOPIC, topic, &entries)?;
+        add_resource(&mut configs, TOPIC_RESOURCE, topic, &entries)?;
     }
     configs.topic.retain(|_, entries| !entries.is_empty());
     Ok(configs)
@@ -103,12 +101,22 @@ pub(crate) fn topic_configs_from(field: &Field<'_>) -> Result<Configs, Error> {
 pub(crate) fn broker_configs_from(field: &Field<'_>) -> Result<Configs, Error> {
     let mut configs = Configs::default();
     for (broker, entries) in field.entries("configs by broker id {id: {config: value}}", MAX_BROKERS)? {
-        add_resource(&mut configs, BROKER, broker, &entries)?;
+        add_resource(&mut configs, BROKER_RESOURCE, broker, &entries)?;
     }
     Ok(configs)
 }
 
-fn add_resource(configs: &mut Configs, kind: i64, resource: &str, entries: &Field<'_>) -> Result<(), Error> {
+/// Reads the configs of one topic or broker.
+pub(crate) fn add_resource(
+    configs: &mut Configs,
+    kind: i64,
+    resource: &str,
+    entries: &Field<'_>,
+) -> Result<(), Error> {
+    // A user who may not see a topic's configs gets none of them, and every topic has some.
+    if matches!(entries.value(), Value::List(items) if items.is_empty()) {
+        return Ok(());
+    }
     let mut of_topic = BTreeMap::new();
     for (key, entry) in members(entries, "configs {name: value}", MAX_NAME_BYTES)? {
         let (name, value) =
@@ -126,12 +134,12 @@ fn add_resource(configs: &mut Configs, kind: i64, resource: &str, entries: &Fiel
             };
         let value = value.filter(|value| !value.value().is_null());
         match (kind, value.map(|value| value.text("the config's value", MAX_TEXT_BYTES)).transpose()?) {
-            (BROKER, value) => set_broker_config(configs, resource, name, value),
+            (BROKER_RESOURCE, value) => set_broker_config(configs, resource, name, value),
             (_, Some(value)) if !value.is_empty() => drop(of_topic.insert(name.into(), value.into())),
             _ => {}
         }
     }
-    if kind == TOPIC {
+    if kind == TOPIC_RESOURCE {
         configs.topic.insert(resource.into(), of_topic);
     }
     Ok(())

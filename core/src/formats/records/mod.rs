@@ -38,11 +38,13 @@ mod tool_log_dirs;
 mod topics;
 
 pub(crate) use brokers::brokers_from;
-pub(super) use brokers::{broker_id_key, name_from, note_broker_fields};
+pub(super) use brokers::{broker_id_key, console_broker_from, name_from, note_broker_fields};
 pub use client_names::attribute_names;
 pub(super) use compact::Compact;
+pub(super) use configs::{
+    BROKER_RESOURCE, TOPIC_RESOURCE, add_resource, client_configs_from, set_broker_config,
+};
 pub(crate) use configs::{add_configs, broker_configs_from, topic_configs_from};
-pub(super) use configs::{client_configs_from, set_broker_config};
 pub(super) use disk_logs::log_dirs_from;
 pub(crate) use disk_logs::topic_id_from;
 pub(super) use fields::{
@@ -72,4 +74,4 @@ pub(crate) use rules::{canary_from, canary_rules, exempting, exemptions_from, ru
 pub(crate) use settings::settings_from;
 pub(super) use tool_log_dirs::ToolLogDirs;
 pub(crate) use topics::state_from;
-pub(super) use topics::{FieldNames, topics_from};
+pub(super) use topics::{FieldNames, console_topics_from, topics_from};

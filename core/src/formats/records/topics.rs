@@ -12,6 +12,7 @@
 //! confluent-kafka, list_topics  {topics: {name: {topic, partitions: {id: {id, leader, replicas, isrs, error}}}}}
 //! confluent-kafka, describe...  [{name, partitions: [{id, leader: {id}, replicas: [{id}], isr: [{id}]}]}], or by name
 //! kcat -L -J                    {topics: [{topic, partitions: [{partition, leader, replicas: [{id}], isrs: [{id}]}]}]}
+//! AKHQ                          {name, partitions: [{id, leader: {id}, nodes: [{id, inSyncReplicas}]}]}
 //! Redpanda Console              {topicName, partitions: [{id, leader, replicas, inSyncReplicas, partitionError}]}
 //! kafka-ui                      {name, partitions: [{partition, leader, replicas: [{broker, inSync}]}]}
 //! a reassignment plan           {partitions: [{topic, partition, replicas}]}
@@ -44,7 +45,7 @@ use crate::{
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
     sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, TopicId, TopicState, check_name},
-    value::{Field, Note, NoteCode, Object, Value, quoted, same_name},
+    value::{Field, Note, NoteCode, Object, Value, quoted},
 };
 
 /// What one kind of source calls things.
@@ -57,6 +58,8 @@ pub(crate) struct FieldNames {
     isr: Names,
     /// Whether every name must be there, and every broker of a list is an object.
     strict: bool,
+    /// Whether a topic may come without its partitions, which are then unknown.
+    may_only_name: bool,
 }
 
 impl FieldNames {
@@ -68,7 +71,11 @@ impl FieldNames {
         replicas: client_names::REPLICAS,
         isr: client_names::ISR,
         strict: false,
+        may_only_name: false,
     };
+    /// Those of web consoles.
+    const CONSOLES: Self =
+        Self { replicas: &["replicas", "replicaNodes", "nodes"], may_only_name: true, ..Self::CLIENTS };
     /// That of `kcat -L -J`.
     pub(crate) const KCAT: Self = Self {
         topic: &["topic"],
@@ -77,6 +84,7 @@ impl FieldNames {
         replicas: &["replicas"],
         isr: &["isrs"],
         strict: true,
+        may_only_name: false,
     };
 }
 
@@ -133,6 +141,14 @@ pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Clu
         }
     }
     topics_from(field, &FieldNames::CLIENTS, notes)
+}
+
+/// Reads one topic of a web console, or a list of them.
+pub(crate) fn console_topics_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+    match field.value() {
+        Value::Map(_) => read_topics(field, vec![(None, *field)], &FieldNames::CONSOLES, notes),
+        _ => topics_from(field, &FieldNames::CONSOLES, notes),
+    }
 }
 
 pub(crate) fn topics_from(
@@ -236,7 +252,9 @@ impl Reader {
             _ => field.value().text_at("id").filter(|id| TopicId::parse(id).is_some()),
         };
         // Before what else is asked of the replication factor: it says how to cut the replicas.
-        let placed = if self.names.strict || object.has("partitions")? { None } else { placed(&object)? };
+        let has_list = object.has("partitions")?;
+        let is_only_named = !has_list && self.names.may_only_name;
+        let placed = if self.names.strict || has_list || is_only_named { None } else { placed(&object)? };
         let partition_count =
             in_turn(&object, client_names::PARTITION_COUNT)?.map(|count| count.id()).transpose()?;
         let replication_factor = object.optional_id("replicationFactor")?;
@@ -251,6 +269,10 @@ impl Reader {
             marked_for_deletion: object.flag_or("markedForDeletion", false)?,
             partitions: Vec::new(),
         };
+        if is_only_named {
+            topic.partial = true;
+            return Ok(topic);
+        }
         if let Some(placed) = placed {
             topic.partitions = placed;
             return Ok(topic);
@@ -260,6 +282,7 @@ impl Reader {
         // Whether ids are not told, so that they are the places in the list. The first one decides for all.
         let mut by_place = None;
         let members = members(&list, "partitions", most)?;
+        let listed_count = i32::try_from(members.len()).ok();
         topic.partitions.reserve_exact(members.len());
         let mut shape = Shape::new(self.names.optional());
         for (place, (key, field)) in (0..).zip(members) {
@@ -286,6 +309,8 @@ impl Reader {
                 {
                     self.left_out += 1;
                     topic.partial = true;
+                    // The count still shows the gap after a merge with another listing of some partitions.
+                    topic.partition_count = topic.partition_count.or(listed_count);
                     continue;
                 }
                 self.partitions.add(&object, &|| format!("{name}-{id}"))?;
@@ -330,7 +355,7 @@ impl Reader {
         };
         let replicas = needed(self.ids(object, names.replicas)?, names.replicas)?;
         let isr = match optional(Optional::Isr, names.isr)? {
-            None if !names.strict => in_sync(object)?,
+            None if !names.strict => in_sync(object, names.replicas)?,
             isr => isr,
         };
         let log_dirs = if has(Optional::LogDirs) { object.get("logDirs")? } else { None };
@@ -379,15 +404,14 @@ fn placed(topic: &Object<'_>) -> Result<Option<Vec<PartitionState>>, Error> {
 }
 
 /// The replicas in sync, where each replica says for itself whether it is.
-fn in_sync(partition: &Object<'_>) -> Result<Option<Vec<BrokerId>>, Error> {
-    let Some(replicas) = in_turn(partition, client_names::REPLICAS)? else { return Ok(None) };
+fn in_sync(partition: &Object<'_>, replicas: Names) -> Result<Option<Vec<BrokerId>>, Error> {
+    let Some(replicas) = in_turn(partition, replicas)? else { return Ok(None) };
     let Value::List(items) = replicas.value() else { return Ok(None) };
-    if !items.first().is_some_and(|item| item.entries().iter().any(|(key, _)| same_name("inSync", key))) {
-        return Ok(None);
-    }
+    let is_shown = |name: &&str| items.first().is_some_and(|item| item.at(name).is_some());
+    let Some(name) = ["inSync", "inSyncReplicas"].into_iter().find(is_shown) else { return Ok(None) };
     let mut ids = Vec::new();
     for replica in replicas.list("replicas", i16::MAX.unsigned_abs().into())? {
-        if replica.open_object("a replica {broker, inSync}")?.required("inSync", "true or false")?.flag()? {
+        if replica.open_object("a replica {broker, inSync}")?.required(name, "true or false")?.flag()? {
             ids.push(node_id(&replica)?.id()?);
         }
     }

@@ -249,15 +249,16 @@ const MOST: usize = 64;
 /// The keys of a piece of JSON, each once: of its own objects, and of those one level down.
 ///
 /// For a list, its items are the first level. Few are kept, however long the text is.
-struct Keys<'t> {
-    is_list: bool,
+pub(crate) struct Keys<'t> {
+    pub(crate) is_list: bool,
     first: Vec<&'t str>,
     second: Vec<&'t str>,
 }
 
 impl<'t> Keys<'t> {
-    /// Whether there are all keys of one of these sets.
-    fn fit(&self, marks: &str) -> bool {
+    /// Returns whether there are all keys of one of these sets. `|` separates the sets, and a blank their keys. A key
+    /// behind a dot is one level down.
+    pub(crate) fn fit(&self, marks: &str) -> bool {
         let has = |name: &str| match name.strip_prefix('.') {
             Some(name) => self.second.contains(&name),
             None => self.first.contains(&name),
@@ -265,7 +266,7 @@ impl<'t> Keys<'t> {
         marks.split('|').any(|all| all.split(' ').all(has))
     }
 
-    fn of_value(value: &'t Value) -> Self {
+    pub(crate) fn of_value(value: &'t Value) -> Self {
         let (mut first, mut second) = (Vec::new(), Vec::new());
         let is_list = matches!(value, Value::List(_));
         // The object's own, or those of a list's first item.
@@ -285,7 +286,7 @@ impl<'t> Keys<'t> {
         Self { is_list, first, second }
     }
 
-    fn of(text: &'t str) -> Self {
+    pub(crate) fn of(text: &'t str) -> Self {
         let is_list = text.trim_start().starts_with('[');
         let mut keys = Self { is_list, first: Vec::new(), second: Vec::new() };
         let (mut objects, mut start, mut is_escaped) = (0_usize, None, false);

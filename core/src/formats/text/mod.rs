@@ -37,7 +37,7 @@ mod topic_lines;
 pub(super) use broker_lines::{BrokerLines, rack_in};
 pub(crate) use detect::has_keys;
 pub(super) use detect::{
-    EndpointColumns, endpoints_heading, is_server_properties, rpk_brokers_heading, shown_node,
+    EndpointColumns, Keys, endpoints_heading, is_server_properties, rpk_brokers_heading, shown_node,
 };
 pub(crate) use error::refused;
 pub(super) use error::{invalid, listed_twice, shown_line};

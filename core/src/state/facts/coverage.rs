@@ -1,17 +1,12 @@
 //! Whether the parts of a cluster are complete, and what a later complete listing makes obsolete.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    format,
-    string::String,
-    vec::Vec,
-};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
-use super::types::{ClusterFacts, Origin, Page, PartNotes, Scope};
+use super::types::{ClusterFacts, Origin, PartNotes, Scope};
 use crate::{
     sorting::CollectByInsertion as _,
-    state::{ClusterState, Fact, Part, Snapshot, THROTTLED_REPLICAS, TopicState, Unknown},
-    value::{Note, NoteCode},
+    state::{ClusterState, Fact, Part, Snapshot, THROTTLED_REPLICAS, TopicState},
+    value::NoteCode,
 };
 
 /// How much of a cluster's topics a listing has.
@@ -47,33 +42,7 @@ impl Scope {
     }
 }
 
-const MISSING_PAGES: &str = "the listing has more pages than were given; load all of its pages together";
-
 impl ClusterFacts<'_> {
-    /// Records that the topics are one page of a longer listing.
-    pub(crate) fn add_page(&mut self, page: Page) {
-        self.pending.pages.push(page);
-        self.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, MISSING_PAGES));
-        self.add_unknown([Unknown { what: Fact::Topics, why: MISSING_PAGES.into() }].into());
-    }
-
-    /// Closes the gap that pages leave, if all have been given.
-    pub(super) fn join_pages(&mut self) {
-        let pages: BTreeSet<Page> =
-            core::mem::take(&mut self.pending.pages).into_iter().collect_by_insertion();
-        let is_followed = |page: &Page| match page {
-            Page::OneOf { count, .. } => usize::try_from(*count) == Ok(pages.len()),
-            Page::Before { topic, partition } => {
-                let next = self.topics.as_ref().and_then(|state| state.topic(topic));
-                next.is_some_and(|it| it.partitions.iter().any(|now| i64::from(now.partition) == *partition))
-            }
-        };
-        if !pages.is_empty() && pages.iter().all(is_followed) {
-            self.snapshot.unknown.retain(|unknown| unknown.why != MISSING_PAGES);
-            self.notes.of(Part::Topics).retain(|note| note.message != MISSING_PAGES);
-        }
-    }
-
     /// Removes the facts that a later input shows to be out of date. Merging field by field would keep them.
     pub(super) fn drop_superseded(&mut self, later: &Self, conflicts: &mut Vec<String>) {
         // Older releases did not mark the snapshots that they made from filtered tool output. Those lack both of these.

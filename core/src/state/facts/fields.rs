@@ -13,7 +13,7 @@ use core::mem;
 
 use crate::{
     cluster::{Broker, BrokerId, Rack},
-    state::{ClusterState, Leader, LogDirs, PartitionState, TopicState},
+    state::{ANY_DIR, ClusterState, Leader, LogDirs, PartitionState, TopicState},
 };
 
 impl ClusterState {
@@ -198,7 +198,9 @@ fn merge_partition(known: &mut PartitionState, later: PartitionState) -> bool {
 
 impl LogDirs {
     /// `kafka-log-dirs` can be limited to some brokers and topics. A later listing replaces only what it covers.
-    pub(crate) fn merged(mut self, later: Self) -> Self {
+    pub(crate) fn merged(mut self, mut later: Self) -> Self {
+        self.drop_unnamed_dirs(&later);
+        later.drop_unnamed_dirs(&self);
         let Self { brokers, dirs, failed, sizes } = later;
         let responded: BTreeSet<BrokerId> = brokers.iter().copied().collect();
         let topics: BTreeSet<&str> = sizes.iter().map(|size| size.topic.as_str()).collect();
@@ -213,5 +215,17 @@ impl LogDirs {
         self.dirs.sort_unstable();
         self.dirs.dedup();
         self
+    }
+
+    /// Removes the logs without a directory on brokers whose directories `other` names. No disk's check would count them.
+    fn drop_unnamed_dirs(&mut self, other: &Self) {
+        let mut named: BTreeSet<BrokerId> = BTreeSet::new();
+        for dir in other.dirs.iter().filter(|dir| dir.log_dir != ANY_DIR) {
+            named.insert(dir.broker);
+        }
+        for dir in self.dirs.extract_if(.., |dir| dir.log_dir == ANY_DIR && named.contains(&dir.broker)) {
+            self.brokers.retain(|broker| *broker != dir.broker);
+        }
+        self.sizes.retain(|size| size.log_dir != ANY_DIR || !named.contains(&size.broker));
     }
 }

@@ -16,11 +16,19 @@ use crate::{
     error::{Error, ErrorCode, count_of, listed, named, refused},
     placement::{IsolationRules, RULE_TOPIC},
     state::{
-        BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, DeclaredRule, Fact, MIN_ISR, Part, Published, RuleSource,
-        TopicState, Unknown, add_stopped_brokers, pod_members, replacement_note, same_rules, unfit_topic,
+        ANY_DIR, BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, DeclaredRule, Fact, MIN_ISR, Part, Published,
+        RuleSource, TopicState, Unknown, add_stopped_brokers, pod_members, replacement_note, same_rules,
+        unfit_topic,
     },
     value::{Note, NoteCode, brief},
 };
+
+/// The start of a note about sizes that cannot be used. It is outdated once an input has the sizes of replicas.
+pub(crate) const ONLY_SUMS: &str =
+    "sums of sizes are not used; for the size of each replica, add the response of ";
+/// The same for configs. It is outdated once all topics have theirs.
+pub(crate) const ONLY_CLEANUP_POLICY: &str =
+    "a cleanup policy is not used without the topic's other configs; add the response of ";
 
 impl ClusterFacts<'_> {
     /// Applies the pending facts, the weakest first. Pods that do not fit the brokers are an error, or a note if
@@ -73,9 +81,11 @@ impl ClusterFacts<'_> {
         let unlisted = state.to_mut().topics.extract_if(.., |topic| topic.is_only_named());
         let names: Vec<String> = unlisted.map(|topic| topic.name).collect();
         let why = format!("{}: {}", count_of("topic", names.len()), listed(&names));
-        let message = format_args!(
-            "the input does not show the partitions of {why}; add the output of kafka-topics --describe, or use a snapshot"
-        );
+        let source = match self.request_for_partitions() {
+            Some(request) => format!("the response of {request}"),
+            None => "the output of kafka-topics --describe, or use a snapshot".into(),
+        };
+        let message = format_args!("the input does not show the partitions of {why}; add {source}");
         self.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, message));
         self.add_unknown([Unknown { what: Fact::Topics, why }].into());
     }
@@ -130,7 +140,11 @@ impl ClusterFacts<'_> {
         }
         for broker in self.snapshot.brokers.iter_mut().flatten() {
             let Some(entries) = configs.get_mut(&broker.id.to_string()) else { continue };
-            let dirs = self.sizes.iter().flat_map(|sizes| &sizes.dirs).filter(|dir| dir.broker == broker.id);
+            let dirs = self
+                .sizes
+                .iter()
+                .flat_map(|sizes| &sizes.dirs)
+                .filter(|dir| dir.broker == broker.id && dir.log_dir != ANY_DIR);
             let cordoned = is_cordoned(entries, dirs.map(|dir| dir.log_dir.as_str()).collect());
             uncertain.extend(cordoned.is_none().then_some(broker.id));
             broker.cordoned |= cordoned.unwrap_or(true);
@@ -244,7 +258,16 @@ impl ClusterFacts<'_> {
         {
             self.notes.of(Part::Brokers).retain(|note| note.code != NoteCode::RacksUnknown);
         }
-        if self.snapshot.lacks(Fact::Configs) && self.has_all_configs() {
+        let has_sizes = self.sizes.is_some();
+        let has_all_configs = self.has_all_configs();
+        for part in [Part::Brokers, Part::Topics] {
+            self.notes.of(part).retain(|note| {
+                let is_outdated = has_sizes && note.message.starts_with(ONLY_SUMS)
+                    || has_all_configs && note.message.starts_with(ONLY_CLEANUP_POLICY);
+                !is_outdated
+            });
+        }
+        if has_all_configs {
             self.snapshot.unknown.retain(|unknown| unknown.what != Fact::Configs);
         }
     }

@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, collections::BTreeMap, string::String, sync::Arc, vec::Vec};
 use serde::Serialize;
 
-use super::configs::Configs;
+use super::{configs::Configs, pages::Page};
 use crate::{
     cluster::{Broker, BrokerId},
     placement::IsolationRules,
@@ -90,15 +90,6 @@ pub(crate) struct Pending {
     pub(crate) overrides: Overrides,
 }
 
-/// What one page of a longer listing says about the others.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Page {
-    /// It is one of `count` pages. It has no number, so its first topic identifies it.
-    OneOf { count: i64, first: Option<String> },
-    /// The next page starts with this partition.
-    Before { topic: String, partition: i64 },
-}
-
 /// The racks or pods of brokers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Labels {
@@ -166,6 +157,11 @@ impl PartNotes {
     /// Returns that note alone, for a snapshot without notes. It has no name in it.
     pub(crate) fn only_topic_filter(&self) -> Self {
         Self { topics: self.topic_filter().into_iter().cloned().collect(), ..Self::default() }
+    }
+
+    /// Returns the note that says which topics are missing.
+    pub(crate) fn partial_view(&self) -> Option<&Note> {
+        self.topics.iter().find(|note| note.code == NoteCode::PartialView)
     }
 
     /// Returns the notes of these parts, in their order. An input that holds two parts has its notes listed once.

@@ -37,13 +37,26 @@ fn samples() -> Vec<(&'static str, String)> {
             "topics as JSON, from podstripe or a client",
             r#"[{"name":"t","partitions":[{"partition":0,"leader":1,"replicas":[1],"isr":[1]}]}]"#,
         ),
+        ("kafka-ui's brokers", r#"[{"id":1,"host":"k","port":9092,"partitionsLeader":null}]"#),
+        ("Redpanda Console's brokers", r#"[{"brokerId":1,"isController":true,"rack":"a"}]"#),
+        ("AKHQ's nodes", r#"{"id":"c","nodes":[{"id":1,"host":"k","port":9092,"rack":"a"}]}"#),
         (
-            "Redpanda Console's partitions of a topic",
-            r#"{"topicName":"t","partitions":[{"id":0,"replicas":[1],"inSyncReplicas":[1],"leader":1}]}"#,
+            "kafka-ui's topics",
+            r#"{"name":"t","partitionCount":1,"partitions":[{"partition":0,"replicas":[{"broker":1,"inSync":true}]}]}"#,
         ),
         (
-            "kafka-ui's details of a topic",
-            r#"{"name":"t","partitionCount":1,"partitions":[{"partition":0,"replicas":[{"broker":1,"inSync":true}]}]}"#,
+            "Redpanda Console's topic details",
+            r#"{"topicName":"t","partitions":[{"id":0,"replicas":[1],"inSyncReplicas":[1],"leader":1,
+                "partitionLogDirs":[{"brokerId":1,"partitionId":0,"size":5}]}]}"#,
+        ),
+        (
+            "AKHQ's topics",
+            r#"{"total":1,"results":[{"name":"t","partitions":[{"id":0,"nodes":[{"id":1,"inSyncReplicas":true}],
+                "logDir":[{"brokerId":1,"path":"/d","topic":"t","partition":0,"size":5}]}]}]}"#,
+        ),
+        (
+            "kafka-ui's log directories",
+            r#"[{"name":"/d","topics":[{"name":"t","partitions":[{"broker":1,"partition":0,"size":5}]}]}]"#,
         ),
         (
             "Cruise Control's `kafka_cluster_state?json=true&verbose=true`",
