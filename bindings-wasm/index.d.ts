@@ -305,14 +305,23 @@ export interface Engine {
  */
 export function engine(): Engine;
 
-/** A snapshot or tool output: text, its bytes in UTF-8, or decoded JSON. */
+/** A snapshot, a tool's output or a web console's response: text, its bytes in UTF-8, or decoded JSON. */
 export type ClusterInput = string | Uint8Array | object;
 
+/** Accepts only `unknown`, which is the type of `await response.json()` in Node. */
+export type Unchecked<Decoded> = unknown extends Decoded ? Decoded : never;
+
+/**
+ * Loads a cluster from decoded JSON whose type is `unknown`.
+ * @group Start here
+ */
+export function load<Decoded>(input: Unchecked<Decoded>, options?: Short<LoadOptions> | null): Cluster;
 /**
  * Loads a cluster from inputs in any format, oldest first. `options` add pods and rules, or replace a part.
  *
- * Pass the inputs as a list, or one by one. A last object that is not a snapshot holds the options. `canary` or
- * `rules`, here or in a later call, replace all rules of the cluster.
+ * Pass several inputs as a list, as in `load([brokers, ...pages])`. An item may itself be a list of inputs. After the
+ * first argument, a last object that is not a snapshot holds the options. `canary` or `rules`, here or in a later call,
+ * replace all rules of the cluster.
  * @group Start here
  */
 export function load(

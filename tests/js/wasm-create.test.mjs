@@ -135,3 +135,7 @@ test("it exports what it declares", () => {
   const declared = [.../^export \{([^}]*)\} from/m.exec(types)[1].match(/\w+/g), "load"];
   assert.deepEqual(Object.keys(light).sort(), declared.sort());
 });
+
+test("an input in place of the options is told to go in a list", () => {
+  assert.throws(() => light.load([{ id: 1 }], { topics: [] }), /load\(\[brokers, topics\]\)/);
+});

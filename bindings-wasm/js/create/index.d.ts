@@ -1,5 +1,5 @@
 // The subset of the package that places and grows topics on a loaded cluster.
-import type { Cluster as FullCluster, ClusterInput, LoadOptions, PlanInput, Short } from "../index.js";
+import type { Cluster as FullCluster, ClusterInput, LoadOptions, PlanInput, Short, Unchecked } from "../index.js";
 
 export {
   PlacementError,
@@ -25,11 +25,12 @@ export interface Cluster extends Pick<
   after(plan: PlanInput): Cluster;
 }
 
-/** Loads snapshots and the results of admin clients, as objects or JSON. Only `podstripe` reads other input. */
+/** Loads snapshots, clients' results and consoles' responses, as objects or JSON. Only `podstripe` reads other input. */
 export function load(
   inputs: ClusterInput | readonly ClusterInput[] | null,
   options?: Short<LoadOptions> | null,
 ): Cluster;
+export function load<Decoded>(input: Unchecked<Decoded>, options?: Short<LoadOptions> | null): Cluster;
 export function load(
   ...values:
     | [ClusterInput, ...(string | Uint8Array | readonly unknown[] | Cluster)[]]

@@ -61,7 +61,12 @@ interface ClientCalls {
 
 /** The functions with overloads, of which `Promised` would keep only the last. */
 interface Overloaded {
-  load: PromisedOverloads<typeof sync.load>;
+  load: (<Decoded>(
+    input: sync.Unchecked<Decoded>,
+    options?: Options<sync.Short<sync.LoadOptions>> | null,
+    call?: CallOptions,
+  ) => Promise<Cluster>) &
+    PromisedOverloads<typeof sync.load>;
   toReassignmentJson: Promised<(placement: Placed) => string>;
   toClientCall: (<Client extends keyof ClientCalls, Name extends keyof ClientCalls[Client]>(
     placement: Placed,

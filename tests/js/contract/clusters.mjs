@@ -73,6 +73,15 @@ export const clusters = (api) =>
       for (let at = 0; at < 40; at += 1) api.load(snapshot.brokers);
       same([cluster.toJson(), after.toJson()], expected);
     },
+    "an input in place of the options is told to go in a list": () => {
+      const [brokers, response] = [snapshot.brokers, { pageCount: 1, topics: snapshot.topics }];
+      for (const values of [[response], [new Map(Object.entries(response))], [brokers, response]]) {
+        holds(caught(() => api.load(brokers, ...values)).message.includes("load([brokers, topics])"), "the advice");
+      }
+      const expected = api.load([brokers, response]).topics;
+      same(api.load(brokers, [response]).topics, expected);
+      same(api.load(brokers, response, {}).topics, expected);
+    },
     "a bad input or option of a cluster is named": () => {
       same(caught(() => api.load([text, "hello"])).field, "inputs[1]");
       same(caught(() => api.load(text, { pod: "canary" })).field, "pod");

@@ -39,6 +39,10 @@ export const promised = (api, { sync, snapshot, answers, table }) => ({
     }
     same(await api.placeFlat(kip()), sync.placeFlat(kip()));
   },
+  "an input in place of the options is told to go in a list": async () => {
+    const error = await rejection(api.load(snapshot, { topics: [] }));
+    holds(error.message.includes("load([brokers, topics])"), error.message);
+  },
   "a cluster has the same members and results": async () => {
     const [own, other] = [await api.load(new TextEncoder().encode(snapshot), RULE), sync.load(snapshot, RULE)];
     for (const name of Object.getOwnPropertyNames(Object.getPrototypeOf(other))) holds(name in own, name);

@@ -35,6 +35,7 @@ for (const [resolution, options] of Object.entries(RESOLUTIONS)) {
         "right-deprecated",
         "right-kafka",
         "right-short-forms",
+        "right-responses",
       ].map((name) => `types/${name}.mts`),
     ));
 }

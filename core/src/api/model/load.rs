@@ -61,6 +61,12 @@ pub(crate) const SIGNATURE: Signature = Signature {
     required: &[],
 };
 
+/// The same fields. The error for an unknown one also says how to pass another input.
+const AFTER_INPUTS: Signature = Signature {
+    what: "to load several inputs, pass them as a list, as in load([brokers, topics]); a load request",
+    ..SIGNATURE
+};
+
 /// What a loaded cluster holds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -133,7 +139,10 @@ impl ClusterModel<'static> {
 
     /// Like [`from_value`](Self::from_value), for a cluster that reads only these formats.
     pub(crate) fn from_value_with(request: &Value, readers: &'static Readers) -> Result<Self, Error> {
-        SIGNATURE.open(request, |object| {
+        // JavaScript takes a last object for the options, so an unknown field often belongs to another input.
+        let has_inputs = matches!(request.at("inputs"), Some(Value::List(inputs)) if !inputs.is_empty());
+        let signature = if has_inputs { &AFTER_INPUTS } else { &SIGNATURE };
+        signature.open(request, |object| {
             let inputs = object.get("inputs")?.map_or(Ok(Vec::new()), |field| inputs_in(&field))?;
             Self::empty(readers).changed(|facts| {
                 for (index, field) in inputs.iter().enumerate() {
