@@ -87,7 +87,8 @@ def run_lines(language: str, code: str, folder: Path) -> subprocess.CompletedPro
         case "sh":
             return terminal.run(code, folder)
         case "js":
-            return run("node", "--input-type=module", "-e", code, folder=ROOT / "target/npm")
+            stub = ("--import", Path(__file__).with_name("fetch.mjs").as_uri()) if "fetch(" in code else ()
+            return run("node", *stub, "--input-type=module", "-e", code, folder=ROOT / "target/npm")
         case "go":
             module = folder / "go"
             module.mkdir()
