@@ -15,6 +15,5 @@ mod types;
 pub(crate) use configs::Configs;
 pub(crate) use coverage::Coverage;
 pub(crate) use merge::{Rank, Subject};
-pub(crate) use pages::Page;
 pub(crate) use resolve::{ONLY_CLEANUP_POLICY, ONLY_SUMS};
-pub(crate) use types::{ClusterFacts, Labels, Listing, Origin, Overrides, PartNotes, Scope, Source};
+pub(crate) use types::{ClusterFacts, Labels, Listing, Origin, Overrides, Page, PartNotes, Scope, Source};

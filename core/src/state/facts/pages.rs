@@ -1,27 +1,12 @@
 //! Joins the responses that each have a part of one listing of topics, and says what is still missing.
 
-use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
+use alloc::{collections::BTreeSet, format, string::String};
 
-use super::types::{ClusterFacts, Origin};
+use super::types::{ClusterFacts, Origin, Page};
 use crate::{
     state::{Fact, Part, Unknown},
     value::{Note, NoteCode},
 };
-
-/// What one response says about the rest of its listing.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Page {
-    /// It is one of `count` pages. It has no number, so its topics identify it.
-    OneOf { count: i64, names: Vec<String> },
-    /// It has these of `total` topics.
-    PartOf { total: i64, names: Vec<String> },
-    /// The next page starts with this partition.
-    Before { topic: String, partition: i64 },
-    /// Its source does not say whether it left out topics, and usually leaves out the internal ones.
-    MayOmitInternal { advice: &'static str },
-    /// It names every topic. The request returns their partitions.
-    AllNames { request: &'static str },
-}
 
 const MISSING_PAGES: &str = "the listing has more pages than were given; load all of its pages together";
 const NO_INTERNAL: &str = "the listing lacks __consumer_offsets, so the console may have left out topics; ";

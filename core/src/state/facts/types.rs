@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, collections::BTreeMap, string::String, sync::Arc, vec::Vec};
 use serde::Serialize;
 
-use super::{configs::Configs, pages::Page};
+use super::configs::Configs;
 use crate::{
     cluster::{Broker, BrokerId},
     placement::IsolationRules,
@@ -88,6 +88,21 @@ pub(crate) struct Pending {
     /// Pod maps, the weakest first.
     pub(crate) pods: Vec<Labels>,
     pub(crate) overrides: Overrides,
+}
+
+/// What one response says about the rest of its listing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Page {
+    /// It is one of `count` pages. It has no number, so its topics identify it.
+    OneOf { count: i64, names: Vec<String> },
+    /// It has these of `total` topics.
+    PartOf { total: i64, names: Vec<String> },
+    /// The next page starts with this partition.
+    Before { topic: String, partition: i64 },
+    /// Its source does not say whether it left out topics, and usually leaves out the internal ones.
+    MayOmitInternal { advice: &'static str },
+    /// It names every topic. The request returns their partitions.
+    AllNames { request: &'static str },
 }
 
 /// The racks or pods of brokers.
