@@ -90,13 +90,19 @@ pub(crate) struct Pending {
     pub(crate) overrides: Overrides,
 }
 
-/// What one page of a longer listing says about the others.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// What one response says about the rest of its listing.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Page {
-    /// It is one of `count` pages. It has no number, so its first topic identifies it.
-    OneOf { count: i64, first: Option<String> },
+    /// It is one of `count` pages. It has no number, so its topics identify it.
+    OneOf { count: i64, names: Vec<String> },
+    /// It has these of `total` topics.
+    PartOf { total: i64, names: Vec<String> },
     /// The next page starts with this partition.
     Before { topic: String, partition: i64 },
+    /// Its source does not say whether it left out topics, and usually leaves out the internal ones.
+    MayOmitInternal { advice: &'static str },
+    /// It names every topic. The request returns their partitions.
+    AllNames { request: &'static str },
 }
 
 /// The racks or pods of brokers.
@@ -166,6 +172,11 @@ impl PartNotes {
     /// Returns that note alone, for a snapshot without notes. It has no name in it.
     pub(crate) fn only_topic_filter(&self) -> Self {
         Self { topics: self.topic_filter().into_iter().cloned().collect(), ..Self::default() }
+    }
+
+    /// Returns the note that says which topics are missing.
+    pub(crate) fn partial_view(&self) -> Option<&Note> {
+        self.topics.iter().find(|note| note.code == NoteCode::PartialView)
     }
 
     /// Returns the notes of these parts, in their order. An input that holds two parts has its notes listed once.
