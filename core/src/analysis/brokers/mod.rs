@@ -1,8 +1,6 @@
 //! Indexes, selects and counts brokers.
 
 pub(super) mod by_label;
-mod decomposition;
-mod decomposition_table;
 pub(super) mod load;
 pub(super) mod pod_choice;
 pub(super) mod similar_labels;

@@ -1,8 +1,8 @@
 //! Finds pod and rack names that are probably typos. The names are never changed, because Kafka compares them exactly.
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use unicode_normalization::char::decompose_canonical;
 
-use super::decomposition::decompose;
 use crate::{
     cluster::{Broker, BrokerId},
     value::quoted,
@@ -48,7 +48,7 @@ fn fold(name: &str) -> String {
             '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
             _ => letter,
         };
-        decompose(narrow, |part| folded.extend(part.to_lowercase()));
+        decompose_canonical(narrow, |part| folded.extend(part.to_lowercase()));
     }
     folded
 }

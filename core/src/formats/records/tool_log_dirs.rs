@@ -1,9 +1,10 @@
 //! The JSON that `kafka-log-dirs` prints, which snapshots also use.
 
-use alloc::{collections::BTreeMap, vec, vec::Vec};
+use alloc::{vec, vec::Vec};
+use core::mem;
 use serde::{Serialize, Serializer};
 
-use crate::{cluster::BrokerId, sorting::CollectByInsertion as _, state::Sizes};
+use crate::{cluster::BrokerId, sorted_map::SortedMap, state::Sizes};
 
 /// Log directories in the format of `kafka-log-dirs`.
 #[derive(Serialize)]
@@ -63,28 +64,25 @@ fn as_name<S: Serializer>((topic, partition): &(&str, i32), serializer: S) -> Re
 
 impl<'a> ToolLogDirs<'a> {
     pub(crate) fn new(sizes: &'a Sizes) -> Self {
-        let errors: BTreeMap<_, _> = sizes
-            .failed
-            .iter()
-            .rev()
-            .map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error))
-            .collect_by_insertion();
+        let errors: SortedMap<_, _> =
+            sizes.failed.iter().rev().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect();
         let mut logs = vec![Vec::new(); sizes.dirs.len()];
         for (topic, log) in sizes.in_input_order() {
             let Some(logs) = logs.get_mut(log.dir as usize) else { continue };
             let (size, offset_lag, is_future) = (log.size, log.offset_lag, log.is_future);
             logs.push(ToolLog { partition: (topic, log.partition), size, offset_lag, is_future });
         }
-        let mut by_broker: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut by_broker: SortedMap<_, _> = sizes.brokers.iter().map(|id| (*id, Vec::new())).collect();
         for (dir, partitions) in sizes.dirs.iter().zip(logs) {
             let error = errors.get(&(dir.broker, &*dir.log_dir)).copied();
-            by_broker.entry(dir.broker).or_default().push(ToolDir {
-                log_dir: &dir.log_dir,
-                error,
-                partitions,
-            });
+            if let Some(dirs) = by_broker.get_mut(&dir.broker) {
+                dirs.push(ToolDir { log_dir: &dir.log_dir, error, partitions });
+            }
         }
-        let broker = |&broker| ToolBroker { broker, log_dirs: by_broker.remove(&broker).unwrap_or_default() };
+        let broker = |&broker| ToolBroker {
+            broker,
+            log_dirs: by_broker.get_mut(&broker).map(mem::take).unwrap_or_default(),
+        };
         Self { version: 1, brokers: sizes.brokers.iter().map(broker).collect() }
     }
 }

@@ -1,10 +1,10 @@
 //! Whether the parts of a cluster are complete, and what a later complete listing makes obsolete.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use super::types::{ClusterFacts, Origin, PartNotes, Scope};
 use crate::{
-    sorting::CollectByInsertion as _,
+    sorted_map::SortedMap,
     state::{ClusterState, Fact, Part, Snapshot, THROTTLED_REPLICAS, TopicState},
     value::NoteCode,
 };
@@ -74,8 +74,7 @@ impl ClusterFacts<'_> {
     /// Removes the deleted topics and partitions, and with `shows_moves` the reassignments and throttles.
     fn drop_topics(&mut self, later: &Self, shows_moves: bool, conflicts: &mut Vec<String>) {
         let Some((known, all)) = self.topics.as_mut().zip(later.topics.as_deref()) else { return };
-        let all: BTreeMap<&str, &TopicState> =
-            all.topics.iter().map(|it| (it.name.as_str(), it)).collect_by_insertion();
+        let all: SortedMap<&str, &TopicState> = all.topics.iter().map(|it| (it.name.as_str(), it)).collect();
         known.to_mut().topics.retain_mut(|topic| {
             let Some(newer) = all.get(topic.name.as_str()) else {
                 conflicts.push(format!("topic {} is gone", topic.name));
@@ -114,7 +113,7 @@ impl ClusterFacts<'_> {
         let Some((known, all)) = self.snapshot.brokers.as_mut().zip(later.snapshot.brokers.as_ref()) else {
             return;
         };
-        let all: BTreeMap<_, _> = all.iter().map(|broker| (broker.id, broker)).collect();
+        let all: SortedMap<_, _> = all.iter().map(|broker| (broker.id, broker)).collect();
         let lists_live = later.snapshot.lacks(Fact::FencedBrokers);
         known.retain_mut(|broker| {
             let before = broker.clone();

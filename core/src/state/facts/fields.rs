@@ -3,16 +3,12 @@
 //! A known value always replaces an unknown one. If both descriptions know a value and disagree, the later one wins
 //! and the conflict is recorded. Descriptions that agree give the same result in either order.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet, btree_map::Entry},
-    format,
-    string::String,
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use core::mem;
 
 use crate::{
     cluster::{Broker, BrokerId, Rack},
+    sorting::OrderBy as _,
     state::{ANY_DIR, ClusterState, Leader, LogDirs, PartitionState, TopicState},
 };
 
@@ -59,14 +55,16 @@ pub(super) fn merge_by<T, K: Ord>(
     key: impl Fn(&T) -> K,
     mut merge: impl FnMut(&mut T, T),
 ) {
-    let mut items = BTreeMap::new();
-    for item in mem::take(known).into_iter().chain(later) {
-        match items.entry(key(&item)) {
-            Entry::Vacant(entry) => drop(entry.insert(item)),
-            Entry::Occupied(entry) => merge(entry.into_mut(), item),
+    let mut items = mem::take(known);
+    items.extend(later);
+    // The sort is stable, so later items are merged into earlier ones.
+    items.order_by_cached_key(&key);
+    for item in items {
+        match known.last_mut() {
+            Some(last) if key(last) == key(&item) => merge(last, item),
+            _ => known.push(item),
         }
     }
-    known.extend(items.into_values());
 }
 
 pub(super) fn replace<T>(known: &mut T, later: T) {

@@ -1,6 +1,6 @@
 //! Merges facts by precedence. docs/inputs.md has the table for users.
 
-use alloc::{borrow::Cow, collections::BTreeMap, string::String, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, string::String, sync::Arc, vec::Vec};
 use core::mem::swap;
 
 use super::{
@@ -10,7 +10,8 @@ use super::{
 use crate::{
     cluster::{Broker, Rack},
     error::{Error, ErrorCode, listed, named, refused},
-    sorting::{CollectByInsertion as _, OrderBy as _},
+    sorted_map::SortedMap,
+    sorting::OrderBy as _,
     state::{ClusterState, Fact, Part, Settings, Sizes, Snapshot, TopicState, Unknown, replacement_note},
     value::{Note, NoteCode, brief},
 };
@@ -237,7 +238,7 @@ impl ClusterFacts<'_> {
     fn has_all_brokers_of(&self, other: &Self) -> bool {
         let own = by_id(self.snapshot.brokers.as_deref().unwrap_or_default());
         !self.snapshot.lacks(Fact::FencedBrokers)
-            && other.snapshot.brokers.iter().flatten().all(|broker| own.contains_key(&broker.id))
+            && other.snapshot.brokers.iter().flatten().all(|broker| own.get(&broker.id).is_some())
     }
 
     /// Takes from a weaker list what this one cannot show. Pods are taken only if this list has none.
@@ -367,14 +368,14 @@ impl ClusterFacts<'_> {
     }
 }
 
-fn by_id(brokers: &[Broker]) -> BTreeMap<i32, &Broker> {
+fn by_id(brokers: &[Broker]) -> SortedMap<i32, &Broker> {
     brokers.iter().map(|broker| (broker.id, broker)).collect()
 }
 
 /// Takes from a weaker listing the configs and ids that this one cannot show, and the topics that it only names.
 fn complete_topics(state: &mut Cow<'_, ClusterState>, weaker: &ClusterState) {
-    let known: BTreeMap<&str, &TopicState> =
-        weaker.topics.iter().map(|topic| (topic.name.as_str(), topic)).collect_by_insertion();
+    let known: SortedMap<&str, &TopicState> =
+        weaker.topics.iter().map(|topic| (topic.name.as_str(), topic)).collect();
     let supplier = |topic: &TopicState| {
         let other = known
             .get(topic.name.as_str())
