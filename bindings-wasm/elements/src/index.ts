@@ -1,5 +1,5 @@
 // <podstripe-placement>: which brokers hold which partitions, and what they can hurt, in a sentence and a picture.
-import { LitElement, css, html, nothing, type PropertyValues } from "lit";
+import { LitElement, css, html, nothing, type CSSResultGroup, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { BlastRadius, BlastRadiusRequest, Broker, Cluster, Document, Exemptions, Plan } from "podstripe";
 import type { PlannerResult } from "./change.js";
@@ -8,10 +8,12 @@ import type { AnyCluster, Input } from "./input.js";
 import { LoadError } from "./load-error.js";
 import "./matrix.js";
 import type { Assignment } from "./rows.js";
+import { theme } from "./theme.js";
 import { viewOf } from "./view-of.js";
 import { BLANK } from "./view.js";
 
 export type { AnyCluster, Assignment, PlannerResult };
+export * from "./plan.js";
 
 /** The calls of podstripe that the element needs. A worker may answer them. */
 export interface Engine {
@@ -89,44 +91,32 @@ export class PodstripePlacement extends LitElement {
   @state() private isBusy = false;
   @state() private fault: Error | undefined;
 
-  static override styles = css`
-    :host {
-      display: block;
-      --paper: var(--podstripe-paper, canvas);
-      --ink: var(--podstripe-ink, light-dark(#1b1d21, #e6e4df));
-      --faint: var(--podstripe-faint, light-dark(#5b6068, #a3a8b0));
-      --line: var(--podstripe-line, light-dark(#c9ccd1, #3d424a));
-      --tint: var(--podstripe-tint, light-dark(#dbe9f6, #22374b));
-      --accent: var(--podstripe-accent, light-dark(#0b5394, #7fb8ec));
-      --leader: var(--podstripe-leader, light-dark(#20242b, #f0eee9));
-      --follower: var(--podstripe-follower, light-dark(#767c86, #959ba5));
-      --broken: var(--podstripe-broken, light-dark(#a61b1b, #ff8a80));
-      --warning: var(--podstripe-warning, light-dark(#8a5a00, #f2c14e));
-      --leaving: var(--podstripe-leaving, light-dark(#8a3ab0, #d9a6f5));
-      color: var(--ink);
-    }
-    p {
-      margin: 0 0 0.6rem;
-      font-size: 1.25em;
-      line-height: 1.3;
-      overflow-wrap: anywhere;
-    }
-    /* The delay keeps a quick answer from flashing. */
-    p[aria-busy="true"]::after {
-      content: " Loading…";
-      color: var(--faint);
-      animation: hidden 0.2s;
-    }
-    @keyframes hidden {
-      from,
-      to {
-        font-size: 0;
+  static override styles: CSSResultGroup = [
+    theme,
+    css`
+      p {
+        margin: 0 0 0.6rem;
+        font-size: 1.25em;
+        line-height: 1.3;
+        overflow-wrap: anywhere;
       }
-    }
-    .fault {
-      color: var(--broken);
-    }
-  `;
+      /* The delay keeps a quick answer from flashing. */
+      p[aria-busy="true"]::after {
+        content: " Loading…";
+        color: var(--faint);
+        animation: hidden 0.2s;
+      }
+      @keyframes hidden {
+        from,
+        to {
+          font-size: 0;
+        }
+      }
+      .fault {
+        color: var(--broken);
+      }
+    `,
+  ];
 
   override render() {
     const { sentence, grid } = this.shown;

@@ -1,14 +1,16 @@
 // The types of `podstripe-elements/react`: the package, plus a component and JSX props for each element, for React 19.
 import type { DetailedHTMLProps, HTMLAttributes, ReactElement } from "react";
-import type { PodstripePlacement, PodstripePlacementEventMap } from "./index.js";
+import type { AnyCluster, PodstripePlacement, PodstripePlacementEventMap } from "./index.js";
 import type { PodstripePlan, PodstripePlanEventMap } from "./plan.js";
 
 export * from "./index.js";
 
-type Property = "assignment" | "brokers" | "topic" | "pod" | "interval" | "exempt" | "minIsr" | "broken" | "engine";
+type Property = "assignment" | "topic" | "pod" | "interval" | "exempt" | "minIsr" | "broken" | "engine";
 
 export type PodstripePlacementProps = DetailedHTMLProps<HTMLAttributes<PodstripePlacement>, PodstripePlacement> & {
   [Name in Property]?: PodstripePlacement[Name] | null | undefined;
+} & {
+  brokers?: PodstripePlacement["brokers"] | AnyCluster | null | undefined;
 } & {
   [Name in "broken" | "looked" as `on${Name}`]?: ((event: PodstripePlacementEventMap[Name]) => void) | undefined;
 };

@@ -14,6 +14,7 @@ export const theme: CSSResult = css`
     --follower: var(--podstripe-follower, light-dark(#767c86, #959ba5));
     --broken: var(--podstripe-broken, light-dark(#a61b1b, #ff8a80));
     --warning: var(--podstripe-warning, light-dark(#8a5a00, #f2c14e));
+    --leaving: var(--podstripe-leaving, light-dark(#8a3ab0, #d9a6f5));
     --good: var(--podstripe-good, light-dark(#1a6b3c, #6fcf97));
     color: var(--ink);
     font-family: var(--podstripe-font, inherit);

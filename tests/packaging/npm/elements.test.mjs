@@ -32,7 +32,7 @@ const violations = (it) => it.audit().isolation.violations + " violations";
 const mounted = (code) => `<div id="app"></div><script type="module">${code}</script>`;
 const files = {
   "plain.html": await example(root, "podstripe-elements", "html"),
-  "Placement.tsx": await example(root, "podstripe-elements", "tsx"),
+  "Placement.tsx": await example(root, "podstripe-elements", "tsx", "PlacementDiagram"),
   "react.html": mounted(`
     import { createElement } from "react";
     import { createRoot } from "react-dom/client";
@@ -269,10 +269,10 @@ test("a cluster works in the reactive state of Vue and React", async (context) =
 test("PlacementDiagram rejects a React that would not set its properties", async () => {
   const [react, outfile] = [join(root, "react-18.mjs"), join(root, "with-react-18.mjs")];
   await writeFile(react, 'export const version = "18.3.1"; export let createElement, useSyncExternalStore;');
-  const entryPoints = [join(root, "node_modules/podstripe-elements/react-diagram.js")];
+  const entryPoints = [join(root, "node_modules/podstripe-elements/react-client.js")];
   await bundle({ entryPoints, outfile, bundle: true, format: "esm", packages: "external", alias: { react } });
-  const { PlacementDiagram } = await import(outfile);
-  assert.throws(() => PlacementDiagram({}), /needs React 19, because React 18\.3\.1 /);
+  const { ClientDiagram } = await import(outfile);
+  assert.throws(() => ClientDiagram({}), /needs React 19, because React 18\.3\.1 /);
 });
 
 test("only prefixed tags are registered", async (context) => {

@@ -24,7 +24,10 @@ const own = relative(dirname(fileURLToPath(import.meta.url)), folder);
 await unpackInto(folder, "podstripe-elements");
 for (const name of ["podstripe", "podstripe-elements"]) {
   // readme.test.mjs checks the types.
-  const { code } = await transform(await example(folder, name, "tsx"), { loader: "tsx", jsx: "preserve" });
+  const { code } = await transform(await example(folder, name, "tsx", "use client"), {
+    loader: "tsx",
+    jsx: "preserve",
+  });
   await writeFile(join(folder, `app/diagram/${name}.jsx`), code);
 }
 
