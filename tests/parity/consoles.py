@@ -270,6 +270,7 @@ def routes(cluster: Cluster) -> dict[str, Json]:
         found[f"/api/local/topic?show=ALL&page={number}"] = page
     for id in cluster.racks:
         found[f"/api/clusters/local/brokers/{id}/configs"] = ui.configs(cluster.broker_configs(id))
+        found[f"/api/local/node/{id}/configs"] = akhq.configs(cluster.broker_configs(id))
     for name in cluster.topics:
         found[f"/api/clusters/local/topics/{name}/config"] = ui.configs(cluster.configs(name))
         found[f"/api/local/topic/{name}/configs"] = akhq.configs(cluster.configs(name))

@@ -129,9 +129,54 @@ def test_a_listing_without_internal_topics_is_partial() -> None:
         assert advice in gaps(console.brokers(), console.topic("topic-1"), console.topic("topic-2"))
         assert gaps(console.brokers(), *console.pages(internal=False), console.topic(OFFSETS)) == ""
         assert gaps(snapshot(CLUSTER), console.topic("topic-1")) == ""
-    unused = Redpanda(replace(CLUSTER, topics={"topic-1": CLUSTER.topics["topic-1"]}))
-    assert "/api/topics" in gaps(unused.brokers(), unused.details())
-    assert gaps(unused.brokers(), unused.details(), unused.names()) == ""
+    # ACLs hide the same topics from the list of names.
+    hidden = Redpanda(replace(CLUSTER, topics={"topic-1": CLUSTER.topics["topic-1"]}))
+    for names in ([], [hidden.names()]):
+        assert "lacks __consumer_offsets" in gaps(hidden.brokers(), hidden.details(), *names)
+
+
+def test_a_topic_that_only_the_logs_show_is_a_gap() -> None:
+    visible = KafkaUi(replace(CLUSTER, topics={name: it for name, it in CLUSTER.topics.items() if name != "topic-4"}))
+    assert "lacks topic-4" in gaps(UI.brokers(), visible.pages(), UI.log_dirs())
+    assert gaps(UI.brokers(), visible.pages(), [UI.log_dirs()[0], *visible.log_dirs()[1:]]) == ""
+
+
+@pytest.mark.parametrize("console", [UI, REDPANDA, AKHQ], ids=type)
+def test_reassignments_in_progress_are_not_checked(console: KafkaUi | Redpanda | Akhq) -> None:
+    cluster = load(console.brokers(), *console.pages())
+    for loaded, is_skipped in ((cluster, True), (load(cluster.to_json()), True), (load(snapshot(CLUSTER)), False)):
+        assert ("reassignments in progress" in [it.what for it in loaded.drain(3).not_checked]) == is_skipped
+
+
+def test_the_reassignments_of_redpanda_console_are_not_taken_for_replicas() -> None:
+    for replicas in ([1], None):
+        moving = {"partitionId": 0, "addingReplicas": [4], "removingReplicas": replicas, "replicas": replicas}
+        listing = {"topics": [{"topicName": "topic-0", "partitions": [moving]}]}
+        for given in (listing, json.dumps(listing)):
+            with pytest.raises(PlacementError, match="list of reassignments lacks the replicas"):
+                load(REDPANDA.brokers(), REDPANDA.details(), given)
+
+
+def test_denied_configs_do_not_get_the_default_of_the_brokers() -> None:
+    of_topics = {name: UI.configs(CLUSTER.configs(name)) for name in CLUSTER.topics} | {"topic-0": []}
+    defaults = [UI.configs(CLUSTER.broker_configs(id) | {"min.insync.replicas": "2"}) for id in CLUSTER.racks]
+    cluster = load(UI.brokers(), *UI.pages(), *defaults, {"topic": of_topics})
+    for loaded in (cluster, load(cluster.to_json())):
+        for result in (loaded.rollout(), loaded.audit()):
+            assert any("may be higher than assumed" in finding.message for finding in result.findings)
+
+
+@pytest.mark.parametrize(
+    ("body", "kind"),
+    [
+        ([], "an empty list"),
+        ({"message": "Not Found", "code": 404}, "an error response"),
+        ("<!DOCTYPE html>\n<p>", "HTML"),
+    ],
+)
+def test_the_body_of_a_failed_request_is_named(body: Json, kind: str) -> None:
+    with pytest.raises(PlacementError, match=rf"inputs\[1\].*{kind}"):
+        load(UI.brokers(), body)
 
 
 @pytest.mark.parametrize("query", ["show=ALL&search=o", "show=HIDE_STREAM"])
@@ -154,9 +199,8 @@ def test_a_topic_or_partition_with_an_error_is_a_gap() -> None:
     details = REDPANDA.details()
     rows = details["topics"][1]["partitions"]
     rows[-1] = {"id": rows[-1]["id"], "partitionError": "no leader", "replicas": None, "partitionLogDirs": None}
-    moving = {"partitionId": 0, "replicas": rows[0]["replicas"], "addingReplicas": [], "removingReplicas": []}
-    for others in ([], [{"topics": [{"topicName": "topic-0", "partitions": [moving]}]}]):
-        assert "only some partitions of topic-0" in gaps(REDPANDA.brokers(), details, *others)
+    assert f"may be offline: topic-0-{rows[-1]['id']}" in gaps(REDPANDA.brokers(), details)
+    assert "PARTIAL_VIEW" in [finding.code for finding in load(REDPANDA.brokers(), details).audit().findings]
 
 
 def test_a_size_with_an_error_is_unknown() -> None:

@@ -188,6 +188,13 @@ impl Sizes {
         }
     }
 
+    /// Returns whether these logs are on more than one broker.
+    pub(crate) fn spans_brokers(&self, logs: &[Log]) -> bool {
+        let mut brokers = logs.iter().map(|log| self.broker_of(log));
+        let first = brokers.next();
+        brokers.any(|id| Some(id) != first)
+    }
+
     pub(crate) fn broker_of(&self, log: &Log) -> BrokerId {
         self.dirs.get(log.dir as usize).map_or(-1, |dir| dir.broker)
     }

@@ -110,6 +110,9 @@ impl Audit {
             (false, true) => {
                 format!("at least {}; the rest is {}", joined(&parts), unknown(NotChecked::IN_SYNC))
             }
+            (true, false) if self.findings.iter().any(|it| it.code == FindingCode::PartialView) => {
+                "every listed partition is online and in sync".into()
+            }
             (true, false) => "every partition is online and in sync".into(),
             (false, false) => joined(&parts),
         };

@@ -82,6 +82,9 @@ impl NotChecked {
     /// Whether a plan reaches its goal in the whole cluster.
     pub(crate) const OTHER_TOPICS: Self =
         Self { what: "topics that the listing may omit", needs: "a snapshot with all topics" };
+    /// Whether a plan overrides a reassignment in progress.
+    pub(crate) const REASSIGNMENTS: Self =
+        Self { what: "reassignments in progress", needs: "a snapshot; apply checks them too" };
     /// Whether a whole rack is down.
     pub(crate) const STOPPED_BROKERS: Self =
         Self { what: "whether stopped brokers are in other racks", needs: "a snapshot with all topics" };

@@ -3,12 +3,7 @@
 //! Sources: `createTopics`, `createPartitions` and `validateManualPartitionAssignment` in `ReplicationControlManager`,
 //! `Topic.hasCollision`, `ControllerApis.createTopics`, and `ZkAdminManager.createPartitions`.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    format,
-    string::String,
-    vec::Vec,
-};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     change::Known,
@@ -24,7 +19,6 @@ use crate::{
     error::{count_of, listed, named},
     limits::MAX_REQUEST_RECORDS,
     sorted_map::SortedMap,
-    sorting::CollectByInsertion as _,
     state::{
         ClusterState, Coverage, Details, MIN_ISR, PartitionState, PlacementDetails, Row, TopicState,
         Unplaced, repeated,
@@ -377,10 +371,10 @@ fn collisions<'a>(
         found.extend(alike.first().map(|other| (name, Collision { other, exists: false })));
         alike.push(name);
     }
-    let lengths: BTreeSet<usize> = by_key.keys().map(String::len).collect_by_insertion();
+    let lengths: SortedMap<usize, ()> = by_key.keys().map(|key| (key.len(), ())).collect();
     let existing = current.filter(|_| !by_key.is_empty()).map_or(&[][..], |state| &state.topics);
     let mut key = String::new();
-    for topic in existing.iter().filter(|it| lengths.contains(&it.name.len())) {
+    for topic in existing.iter().filter(|it| lengths.get(&it.name.len()).is_some()) {
         key.clear();
         key.extend(topic.name.chars().map(|letter| if letter == '.' { '_' } else { letter }));
         let alike = by_key.get(&key).into_iter().flatten();

@@ -32,6 +32,7 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{Error, count_of, listed, named},
+    sorted_map::SortedMap,
     sorting::OrderBy as _,
     state::{ClusterState, PartitionState, ReplicaCounts, Row, missing},
     value::brief,
@@ -296,7 +297,8 @@ fn of_topics(plan: &[Row<'_>], topics: &Topics<'_>, given: Option<u32>, findings
 /// Partitions that are in one pod now, and have a replica in another when the plan has been executed.
 fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, findings: &mut Vec<Finding>) {
     let pod_of = |id: &BrokerId| judge.broker(*id).and_then(|broker| broker.pod.as_deref());
-    let mut leaving: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    let pods = judge.cluster().brokers().iter().filter_map(|broker| broker.pod.as_deref());
+    let mut leaving: SortedMap<&str, Vec<String>> = pods.map(|pod| (pod, Vec::new())).collect();
     for row in plan {
         let Some(now) = partition_of(topics, row).filter(|now| now.replicas != row.replicas) else {
             continue;
@@ -304,17 +306,20 @@ fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, finding
         let target = now.target();
         let Some(pod) = target.first().and_then(pod_of) else { continue };
         let stays = |id: &BrokerId| pod_of(id).is_none_or(|other| other == pod);
-        if target.iter().all(stays) && !row.replicas.iter().all(stays) {
-            leaving.entry(pod).or_default().push(format!("{}-{}", row.topic, row.partition));
+        if target.iter().all(stays)
+            && !row.replicas.iter().all(stays)
+            && let Some(partitions) = leaving.get_mut(pod)
+        {
+            partitions.push(format!("{}-{}", row.topic, row.partition));
         }
     }
-    for (pod, partitions) in leaving {
+    for (pod, partitions) in leaving.iter().filter(|(_, partitions)| !partitions.is_empty()) {
         let message = format!(
             "brokers have pods but no rule is given: {} {} pod {}: {}",
             count_of("partition", partitions.len()),
             if partitions.len() == 1 { "leaves" } else { "leave" },
             brief(pod),
-            listed(&partitions)
+            listed(partitions)
         );
         findings.push(Finding::new(FindingCode::LeavesPod, Severity::Warning, message));
     }
@@ -344,12 +349,15 @@ fn leader_skew(
     judge: Option<&Judge<'_>>,
     findings: &mut Vec<Finding>,
 ) -> Result<(), Error> {
-    let mut sets: BTreeMap<usize, Vec<&[BrokerId]>> = BTreeMap::new();
+    let mut sets: Vec<Vec<&[BrokerId]>> = Vec::new();
     for row in plan {
         let set = judge.map_or(Ok(0), |judge| judge.set_for(row.topic, row.partition))?;
-        sets.entry(set).or_default().push(row.replicas);
+        sets.resize(sets.len().max(set + 1), Vec::new());
+        if let Some(rows) = sets.get_mut(set) {
+            rows.push(row.replicas);
+        }
     }
-    for rows in sets.into_values() {
+    for rows in sets.iter().filter(|rows| !rows.is_empty()) {
         let index = BrokerIndex::new(rows.iter().copied().flatten().copied());
         let mut leaders = vec![0_u64; index.ids().len()];
         for leader in rows.iter().filter_map(|replicas| replicas.first()) {

@@ -95,11 +95,9 @@ impl ClusterModel<'_> {
         // Beside a listing with internal topics, a topic on a single broker is a stray.
         let looks_whole = names.iter().any(|name| is_internal(name));
         let unlisted = sizes.topics().filter(|(name, logs)| {
-            let mut brokers = logs.iter().map(|log| sizes.broker_of(log));
-            let first = brokers.next();
             !names.contains(name)
                 && ![PROBE_TOPIC, "__cluster_metadata"].contains(name)
-                && (!looks_whole || brokers.any(|id| Some(id) != first))
+                && (!looks_whole || sizes.spans_brokers(logs))
         });
         unlisted.map(|(name, _)| name).collect()
     }

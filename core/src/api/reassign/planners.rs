@@ -28,7 +28,7 @@ use crate::{
     planning::place::checks::check_racks,
     reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
-    state::{Coverage, NO_SIZES, Part, takes_replicas},
+    state::{Coverage, Fact, NO_SIZES, Part, takes_replicas},
     value::{Value, quoted},
 };
 
@@ -364,6 +364,9 @@ impl ClusterModel<'_> {
             coverage => coverage == Coverage::Partial && limits.topics.is_none(),
         };
         planned.not_checked.extend(may_omit_topics.then_some(NotChecked::OTHER_TOPICS));
+        if self.details.lacks(Fact::Reassignments) {
+            planned.not_checked.push(NotChecked::REASSIGNMENTS);
+        }
         // These goals compare all brokers, so even an empty plan depends on their sizes.
         let compares = *rebalances || matches!(goal, Goal::Fill(_));
         let storage = if compares { self.unknown_storage() } else { None };

@@ -1,6 +1,6 @@
 //! Reads plain data as facts: the results of admin clients, and those of podstripe's own calls.
 
-use alloc::{borrow::Cow, collections::BTreeMap, format, string::String, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, format, string::String, sync::Arc, vec::Vec};
 
 use super::{
     content::Content,
@@ -9,6 +9,7 @@ use super::{
     snapshot::unknown_from,
 };
 use crate::{
+    cluster::BrokerId,
     error::Error,
     formats::{
         GenerateOutput,
@@ -246,14 +247,17 @@ fn add_racks_of_replicas(topics: &Value, facts: &mut ClusterFacts<'_>) {
         let items = if let Some(Value::List(items)) = value { items.as_slice() } else { &[] };
         items.iter().chain(value.into_iter().flat_map(Value::entries).map(|(_, member)| member))
     }
-    let mut racks = BTreeMap::new();
+    let mut racks = Vec::new();
+    let mut seen = BTreeSet::new();
     for partition in
         members(topics.at("topics").or(Some(topics))).flat_map(|topic| members(topic.at("partitions")))
     {
         for node in members(partition.at("replicaNodes").or(partition.at("replicas"))) {
             let Value::Map(_) = node else { return };
-            if let (Some(Value::Int(id)), Some(rack)) = (node.at("id"), node.text_at("rack")) {
-                racks.insert(*id, rack);
+            if let (Some(Value::Int(id)), Some(rack)) = (node.at("id"), node.text_at("rack"))
+                && BrokerId::try_from(*id).is_ok_and(|id| seen.insert(id))
+            {
+                racks.push((*id, rack));
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Reads a response as its row of the table describes it.
 
-use alloc::{borrow::Cow, format, string::String, sync::Arc, vec, vec::Vec};
+use alloc::{borrow::Cow, format, sync::Arc, vec, vec::Vec};
 
 use super::{
     logs::sizes_from,
@@ -18,7 +18,7 @@ use crate::{
         text::{Keys, live_brokers_note},
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    state::{BROKER_RACK, ClusterFacts, Configs, Fact, Page, Part, Rank},
+    state::{BROKER_RACK, ClusterFacts, Configs, Fact, Page, Part, Rank, Unknown},
     value::{Field, Note, NoteCode, Top, Value},
 };
 
@@ -107,7 +107,11 @@ impl Reader {
             Ok(())
         })?;
         records.check_count(brokers.len(), "brokers", MAX_BROKERS)?;
-        self.note_unread_configs(&without_configs);
+        if !without_configs.is_empty() {
+            let owners = listed(&without_configs);
+            let message = format_args!("the console could not read the configs of {owners}");
+            self.notes.push(Note::new(NoteCode::NotRead, message));
+        }
         if brokers.iter().any(|broker| broker.rack == Rack::Unknown) {
             let message = "the console shows no rack for some brokers; add their configs, or a rack map";
             self.notes.push(Note::new(NoteCode::RacksUnknown, message));
@@ -127,6 +131,17 @@ impl Reader {
     }
 
     fn add_topics(&mut self, records: &Field<'_>, topics: &Topics) -> Result<(), Error> {
+        if let Some(key) = topics.other_response {
+            walk(records, "partitions", &mut |partition, _| {
+                if partition.value().at(key).is_none() {
+                    return Ok(());
+                }
+                let what = format_args!("a console's list of reassignments lacks the replicas; leave it out");
+                Err(records.error(ErrorCode::InvalidRequest, what))
+            })?;
+        }
+        let why = "a console's topics do not show which replicas are moving".into();
+        self.facts.add_unknown([Unknown { what: Fact::Reassignments, why }].into());
         self.facts.topics = Some(Cow::Owned(console_topics_from(records, &mut self.notes)?));
         self.facts.add_page(Page::MayOmitInternal { advice: topics.advice });
         if let Some(path) = topics.racks {
@@ -147,26 +162,14 @@ impl Reader {
     }
 
     fn add_topic_configs(&mut self, records: &Field<'_>) -> Result<(), Error> {
-        let mut unread = Vec::new();
         walk(records, "", &mut |record, trail| {
             let name = topic_name(&trail.required("topicName")?)?;
-            if let Some(entries) = field_at(record, "configEntries")? {
-                add_resource(&mut self.configs, TOPIC_RESOURCE, name, &entries)?;
-            }
-            if !self.configs.topic.contains_key(name) {
-                unread.push(String::from(name));
-            }
-            Ok(())
-        })?;
-        self.note_unread_configs(&unread);
-        Ok(())
-    }
-
-    fn note_unread_configs(&mut self, owners: &[String]) {
-        if !owners.is_empty() {
-            let message = format_args!("the console could not read the configs of {}", listed(owners));
-            self.notes.push(Note::new(NoteCode::NotRead, message));
-        }
+            let Some(entries) = field_at(record, "configEntries")? else {
+                self.configs.unread.push(name.into());
+                return Ok(());
+            };
+            add_resource(&mut self.configs, TOPIC_RESOURCE, name, &entries)
+        })
     }
 }
 

@@ -46,6 +46,8 @@ pub(super) struct Topics {
     /// The path to brokers that have an id and a rack.
     pub(super) racks: Option<&'static str>,
     pub(super) logs: Option<Logs>,
+    /// A key of partitions that marks a response with the same outline, but without their replicas.
+    pub(super) other_response: Option<&'static str>,
 }
 
 /// Where a response has the size of each replica. Each dot before a field's name stands for one level up.
@@ -61,7 +63,8 @@ pub(super) struct Logs {
     pub(super) dir: Option<&'static str>,
 }
 
-const KAFKA_UI: Topics = Topics { advice: "fetch /topics?showInternal=true", racks: None, logs: None };
+const KAFKA_UI: Topics =
+    Topics { advice: "fetch /topics?showInternal=true", racks: None, logs: None, other_response: None };
 
 const KAFKA_UI_LOGS: Logs = Logs {
     at: "topics.partitions",
@@ -73,7 +76,7 @@ const KAFKA_UI_LOGS: Logs = Logs {
 };
 
 const REDPANDA: Topics = Topics {
-    advice: "add the response of /api/topics, which names all topics",
+    advice: "fetch /api/operations/topic-details",
     racks: None,
     logs: Some(Logs {
         at: "partitions.partitionLogDirs",
@@ -83,6 +86,8 @@ const REDPANDA: Topics = Topics {
         broker: "brokerId",
         dir: None,
     }),
+    // In /operations/reassign-partitions, the field `replicas` has only those that are being removed.
+    other_response: Some("removingReplicas"),
 };
 
 const REDPANDA_DETAILS: &str = "/api/operations/topic-details";
@@ -91,6 +96,7 @@ const AKHQ: Topics = Topics {
     advice: "fetch /topic?show=ALL",
     racks: Some("partitions.nodes"),
     logs: Some(Logs { at: "partitions.logDir", ..AKHQ_LOGS }),
+    other_response: None,
 };
 
 const AKHQ_LOGS: Logs = Logs {

@@ -115,6 +115,9 @@ pub(crate) fn add_resource(
 ) -> Result<(), Error> {
     // A user who may not see a topic's configs gets none of them, and every topic has some.
     if matches!(entries.value(), Value::List(items) if items.is_empty()) {
+        if kind == TOPIC_RESOURCE {
+            configs.unread.push(resource.into());
+        }
         return Ok(());
     }
     let mut of_topic = BTreeMap::new();

@@ -13,19 +13,14 @@
 //! The last alone shows topic ids (of `partition.metadata`; null says that there is none) and what a broker renamed
 //! already: no API of Kafka does.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    format,
-    sync::Arc,
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, format, sync::Arc, vec::Vec};
 
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::topic_name,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TOPICS},
-    sorting::CollectByInsertion as _,
+    sorted_map::SortedMap,
     state::{
         CORDONED_LOG_DIRS, ClusterFacts, DiskCapacity, DiskLog, Disks, IdOnDisk, Listing, Log, MovedState,
         SharedName, SizesBuilder, TopicId, UnscannedDir,
@@ -90,8 +85,8 @@ pub(crate) fn log_dirs_from(
         facts.pending.configs.set(format!("{broker}"), CORDONED_LOG_DIRS, "*");
     }
     dirs.sort_unstable();
-    let errors: BTreeMap<_, _> =
-        disks.unscanned.iter().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect_by_insertion();
+    let errors: SortedMap<_, _> =
+        disks.unscanned.iter().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect();
     let mut sizes = SizesBuilder::default();
     disks.brokers.iter().for_each(|broker| sizes.add_broker(*broker));
     let indexes: Vec<u32> =

@@ -41,7 +41,7 @@ use super::{
 };
 use crate::{
     cluster::BrokerId,
-    error::{Error, ErrorCode, count_of},
+    error::{Error, ErrorCode, count_of, listed},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
     sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, TopicId, TopicState, check_name},
@@ -165,7 +165,8 @@ fn read_topics(
     names: &'static FieldNames,
     notes: &mut Vec<Note>,
 ) -> Result<ClusterState, Error> {
-    let mut reader = Reader { names, topics: Shown::default(), partitions: Shown::default(), left_out: 0 };
+    let mut reader =
+        Reader { names, topics: Shown::default(), partitions: Shown::default(), left_out: Vec::new() };
     let mut topics = Vec::new();
     for (key, topic) in members {
         topics.push(reader.topic(&topic, key)?);
@@ -177,10 +178,13 @@ fn read_topics(
     }
     reader.topics.note(NoteCode::TopicErrors, "topics", notes);
     reader.partitions.note(NoteCode::PartitionErrors, "partitions", notes);
-    if reader.left_out > 0 {
-        let count = count_of("partition", reader.left_out);
+    if !reader.left_out.is_empty() {
+        let count = count_of("partition", reader.left_out.len());
         let what = format_args!("{count} left out, with an error in place of replicas");
         notes.push(Note::new(NoteCode::PartitionsMissing, what));
+        let names = listed(&reader.left_out);
+        let what = format_args!("{count} with an error in place of replicas may be offline: {names}");
+        notes.push(Note::new(NoteCode::PartialView, what));
     }
     Ok(ClusterState { topics })
 }
@@ -219,8 +223,8 @@ struct Reader {
     names: &'static FieldNames,
     topics: Shown,
     partitions: Shown,
-    /// How many partitions have an error and no replicas.
-    left_out: usize,
+    /// The partitions that have an error and no replicas.
+    left_out: Vec<String>,
 }
 
 impl Reader {
@@ -307,7 +311,7 @@ impl Reader {
             if shape.has(Optional::Error as usize) {
                 if object.get("partitionError")?.is_some() && in_turn(&object, self.names.replicas)?.is_none()
                 {
-                    self.left_out += 1;
+                    self.left_out.push(format!("{name}-{id}"));
                     topic.partial = true;
                     // The count still shows the gap after a merge with another listing of some partitions.
                     topic.partition_count = topic.partition_count.or(listed_count);

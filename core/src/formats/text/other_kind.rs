@@ -1,6 +1,7 @@
 //! The error that a text is of another kind than the one that was asked for, which it names.
 
 use super::{
+    detect::Keys,
     detect::{is_server_properties, unread_json, unread_value},
     error::refused,
     format::Format,
@@ -67,8 +68,22 @@ pub(crate) fn kind_of_text(text: &str) -> &'static str {
     }
     let known =
         Format::of(text).filter(|format| *format != Format::Topicctl || opens_json(text)).map(Format::what);
-    let known = known.or_else(|| unread_json(text)).or_else(|| output_of(text));
+    let known =
+        known.or_else(|| unread_json(text)).or_else(|| output_of(text)).or_else(|| failed_request(text));
     known.unwrap_or(if is_file_name(text) { FILE_NAME } else { "an unrecognized format" })
+}
+
+/// Describes what a program is left with if its request to a web server has failed.
+fn failed_request(text: &str) -> Option<&'static str> {
+    let text = text.trim();
+    let starts_with = |start: &str| text.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start));
+    match text {
+        "[]" => Some("an empty list"),
+        "{}" => Some("an empty object"),
+        _ if starts_with("<!doctype html") || starts_with("<html") => Some("an HTML page"),
+        _ if text.starts_with('{') && Keys::of(text).fit("message|error") => Some("an error response"),
+        _ => None,
+    }
 }
 
 /// Whether a text is one word that ends as names of files do: `brokers.txt`, `/tmp/plan`.

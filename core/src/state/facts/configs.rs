@@ -16,6 +16,9 @@ pub(crate) struct Configs {
     pub(crate) topic: BTreeMap<String, Entries>,
     /// Those configs of each broker that podstripe uses, by broker id. The empty id has the cluster's defaults.
     pub(crate) broker: BTreeMap<String, Entries>,
+    /// The topics whose configs were requested, and could not be read.
+    #[serde(skip)]
+    pub(crate) unread: Vec<String>,
 }
 
 impl Configs {
@@ -30,6 +33,7 @@ impl Configs {
 
     /// Adds later configs.
     pub(crate) fn append(&mut self, later: Self) {
+        self.unread.extend(later.unread);
         for (known, later) in [(&mut self.topic, later.topic), (&mut self.broker, later.broker)] {
             for (name, mut entries) in later {
                 known.entry(name).or_default().append(&mut entries);

@@ -4,19 +4,19 @@ use alloc::{collections::BTreeSet, format, string::String};
 
 use super::types::{ClusterFacts, Origin, Page};
 use crate::{
-    state::{Fact, Part, Unknown},
-    value::{Note, NoteCode},
+    state::{Fact, PROBE_TOPIC, Part, Unknown},
+    value::{Note, NoteCode, brief},
 };
 
 const MISSING_PAGES: &str = "the listing has more pages than were given; load all of its pages together";
-const NO_INTERNAL: &str = "the listing lacks __consumer_offsets, so the console may have left out topics; ";
+const OMITTED: &str = "the console may have left out topics, because its listing lacks ";
 
 impl ClusterFacts<'_> {
     /// Records that the topics are a part of a listing. The gap is noted at once, because `parse` joins nothing.
     pub(crate) fn add_page(&mut self, page: Page) {
         match page {
             Page::AllNames { .. } => {}
-            Page::MayOmitInternal { advice } => self.note_no_internal(advice),
+            Page::MayOmitInternal { advice } => self.note_omitted(advice),
             Page::OneOf { .. } | Page::PartOf { .. } | Page::Before { .. } => {
                 self.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, MISSING_PAGES));
                 self.add_unknown([Unknown { what: Fact::Topics, why: MISSING_PAGES.into() }].into());
@@ -25,11 +25,23 @@ impl ClusterFacts<'_> {
         self.pending.pages.push(page);
     }
 
-    fn note_no_internal(&mut self, advice: &str) {
-        if self.topics.as_ref().is_some_and(|state| state.topic("__consumer_offsets").is_none()) {
-            let note = Note::new(NoteCode::TopicsFiltered, format_args!("{NO_INTERNAL}{advice}"));
-            self.notes.of(Part::Topics).push(note);
-        }
+    /// Notes a topic that the listing should have. Every cluster with a consumer group has `__consumer_offsets`.
+    fn note_omitted(&mut self, advice: &str) {
+        let Some(state) = &self.topics else { return };
+        let listed: BTreeSet<&str> = state.topics.iter().map(|topic| topic.name.as_str()).collect();
+        // A console may filter topics by the user's role, and still show their logs. Logs on one broker are a stray's.
+        let replicated = self.sizes.iter().flat_map(|sizes| {
+            sizes.topics().filter(|(_, logs)| sizes.spans_brokers(logs)).map(|(name, _)| name)
+        });
+        let mut expected = ["__consumer_offsets"].into_iter().chain(replicated);
+        let Some(name) = expected
+            .find(|name| !listed.contains(name) && ![PROBE_TOPIC, "__cluster_metadata"].contains(name))
+        else {
+            return;
+        };
+        let message = format_args!("{OMITTED}{}; {advice} as a user who may see all topics", brief(name));
+        let note = Note::new(NoteCode::TopicsFiltered, message);
+        self.notes.of(Part::Topics).push(note);
     }
 
     /// Returns the request for the partitions of topics that a console has only named.
@@ -47,10 +59,10 @@ impl ClusterFacts<'_> {
             _ => None,
         });
         if let Some(advice) = advice {
-            self.notes.of(Part::Topics).retain(|note| !note.message.starts_with(NO_INTERNAL));
+            self.notes.of(Part::Topics).retain(|note| !note.message.starts_with(OMITTED));
             let is_complete = self.scope.lists_all_topics || self.scope.topics == Origin::Snapshot;
-            if !is_complete && self.request_for_partitions().is_none() {
-                self.note_no_internal(advice);
+            if !is_complete {
+                self.note_omitted(advice);
             }
         }
         let is_paged = |page: &Page| !matches!(page, Page::MayOmitInternal { .. } | Page::AllNames { .. });

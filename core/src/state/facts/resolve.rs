@@ -42,6 +42,7 @@ impl ClusterFacts<'_> {
             self.add_stopped();
         }
         self.apply_configs();
+        self.note_unread_configs();
         self.note_unused_configs();
         self.adopt_published();
         if let Some(racks) = self.pending.racks.take() {
@@ -162,6 +163,20 @@ impl ClusterFacts<'_> {
             );
             self.notes.of(Part::Brokers).push(Note::new(NoteCode::NotRead, message));
         }
+    }
+
+    /// Reports the listed topics whose configs no input could read, because the brokers' defaults may not apply to them.
+    fn note_unread_configs(&mut self) {
+        let mut unread = take(&mut self.pending.configs.unread);
+        let Some(state) = &self.topics else { return };
+        unread.retain(|name| state.topic(name).is_some_and(|topic| topic.configs.is_none()));
+        if unread.is_empty() {
+            return;
+        }
+        let why = format!("could not read the configs of {}", listed(&unread));
+        let message = format_args!("{why}, so min.insync.replicas may be higher than assumed");
+        self.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, message));
+        self.add_unknown([Unknown { what: Fact::Configs, why }].into());
     }
 
     /// Adds notes about the configs that are still pending.

@@ -197,9 +197,10 @@ fn one_topic_of_a_console_or_a_client_is_read() {
     let read = document(&failed);
     assert!(topics(&read)[0].partial);
     assert_eq!(topics(&read)[0].partitions.len(), 1);
-    let [filtered, left_out] = read.notes.as_slice() else { panic!("{:?}", read.notes) };
+    let [filtered, left_out, partial] = read.notes.as_slice() else { panic!("{:?}", read.notes) };
     assert_eq!(filtered.code.name(), "TOPICS_FILTERED");
     assert_eq!(left_out.message, "1 partition left out, with an error in place of replicas");
+    assert_eq!(partial.code.name(), "PARTIAL_VIEW");
 }
 
 #[test]
