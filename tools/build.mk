@@ -35,7 +35,7 @@ WASM_MODULE := $(CORE) $(call crate,bindings-wasm) $(call crate,tools/bindgen) $
 WASM_PACKAGE := $(JS_GLUE) $(addprefix bindings-wasm/,index.d.ts requests.d.ts results.d.ts package.json README.md) tools/wasm-package \
   tools/npm/package-lock.json
 NODE_PACKAGE := $(CORE) $(JS_GLUE) $(call tree,bindings-node) tools/node-build tools/node-platform
-ELEMENTS := $(call tree,bindings-wasm/elements)
+ELEMENTS := $(call tree,bindings-wasm/elements) tools/compact-styles.mjs
 HOST_TYPES := $(addprefix bindings-wasm/,index.d.ts requests.d.ts results.d.ts) $(call tree,tools/host-types)
 
 # Python

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vite";
+import { compactStyles } from "../../tools/compact-styles.mjs";
 
 const elements = new URL("../../bindings-wasm/elements/", import.meta.url);
 
@@ -63,14 +64,8 @@ function fonts() {
   };
 }
 
-/** Removes the comments and line breaks from Lit's `css` templates, which the minifier leaves as they are. */
 function styles() {
-  const compact = (template) => template.replace(/\/\*.*?\*\//gs, "").replace(/(?<=[`{};])\s*\n\s*/g, " ");
-  return {
-    name: "styles",
-    apply: "build",
-    transform: (code, id) => (id.endsWith(".ts") ? code.replace(/\bcss`[^`]*`/g, compact) : null),
-  };
+  return { name: "styles", apply: "build", transform: (code, id) => (id.endsWith(".ts") ? compactStyles(code) : null) };
 }
 
 export default defineConfig({

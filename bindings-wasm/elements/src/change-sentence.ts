@@ -23,8 +23,11 @@ export function describeChange(change: Change, part: Part): string {
   return `${share}: ${describeEffects(moves)}.${omitted}`;
 }
 
-function describeShare({ kind, moves: all }: Change, { topic, moves, isWhole }: Part): string {
-  if (all.length === 0) return `The plan changes nothing${isWhole ? `, so topic ${topic} stays as it is` : ""}`;
+function describeShare({ kind, moves: all, isBlocked }: Change, { topic, moves, isWhole }: Part): string {
+  if (all.length === 0) {
+    const reason = isBlocked ? "There is no plan" : "The plan changes nothing";
+    return isWhole ? `${reason}, so topic ${topic} stays as it is` : reason;
+  }
   const total = all.length === 1 ? `the plan's only ${NOUNS[kind]}` : `the plan's ${counted(all.length, NOUNS[kind])}`;
   if (all.length === 1) return `Topic ${topic} ${moves.length === 1 ? "has" : "does not have"} ${total}`;
   if (moves.length === all.length) return `Topic ${topic} has all of ${total}`;

@@ -20,6 +20,8 @@ export interface Move {
 export interface Change {
   kind: "reassignment" | "election" | "growth";
   moves: readonly Move[];
+  /** Whether the planner was kept from its goal. */
+  isBlocked?: boolean;
 }
 
 /** Recognises a result by its fields, so that a copy works too. A parsed document may have a plan, but no overview. */
@@ -39,7 +41,9 @@ export function isGrowth(input: object): boolean {
 
 /** Returns the change that a result makes. `current` supplies the replicas that a rollback or an election omits. */
 export function changeOf(result: PlannerResult | Input, current: Topics | undefined): Change {
-  if ("moves" in result) return { kind: "reassignment", moves: result.moves };
+  if ("moves" in result) {
+    return { kind: "reassignment", moves: result.moves, isBlocked: result.overview.headline.startsWith("no plan") };
+  }
   if (!isPlannerResult(result)) {
     const moves = [...rowsOf(result as Results["place"])].flatMap(([topic, rows]) =>
       rows.map(({ partition, replicas }) => ({ topic, partition, before: [], after: replicas })),

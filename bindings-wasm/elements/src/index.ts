@@ -3,6 +3,7 @@ import { LitElement, css, html, nothing, type CSSResultGroup, type PropertyValue
 import { customElement, property, state } from "lit/decorators.js";
 import type { BlastRadius, BlastRadiusRequest, Broker, Cluster, Document, Exemptions, Plan } from "podstripe";
 import type { PlannerResult } from "./change.js";
+import { DarkPage } from "./dark-page.js";
 import { EMPTY } from "./grid.js";
 import type { AnyCluster, Input } from "./input.js";
 import { LoadError } from "./load-error.js";
@@ -117,6 +118,11 @@ export class PodstripePlacement extends LitElement {
       }
     `,
   ];
+
+  constructor() {
+    super();
+    this.addController(new DarkPage(this));
+  }
 
   override render() {
     const { sentence, grid } = this.shown;

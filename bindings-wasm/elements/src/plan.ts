@@ -2,6 +2,7 @@
 import { LitElement, html, nothing, type CSSResultGroup, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Broker, Placement } from "podstripe";
+import { DarkPage } from "./dark-page.js";
 import { defaultMeasure, measuresOf } from "./plan/measures.js";
 import { pictureStyles } from "./plan/picture-styles.js";
 import { picture } from "./plan/picture.js";
@@ -82,6 +83,11 @@ export class PodstripePlan extends LitElement {
 
   static override styles: CSSResultGroup = [theme, summaryStyles, pictureStyles];
 
+  constructor() {
+    super();
+    this.addController(new DarkPage(this));
+  }
+
   /** Moves the focus to the broker whose figures are shown, or else to the first. */
   override focus(options?: FocusOptions): void {
     this.renderRoot.querySelector<HTMLElement>('.racks [tabindex="0"]')?.focus(options);
@@ -93,7 +99,7 @@ export class PodstripePlan extends LitElement {
     if (!["result", "brokers", "placement"].some((name) => changed.has(name))) return;
     const { result, brokers } = this;
     this.fault = result ? faultOf(result) : undefined;
-    if (brokers && !Array.isArray(brokers)) this.fault = "brokers: expected a list of brokers.";
+    if (brokers && !Array.isArray(brokers)) this.fault = "brokers: expected a list, such as cluster.brokers.";
     this.rows = this.fault ? [] : rowsOf(result || {}, brokers ?? undefined, this.placement?.load);
   }
 
@@ -116,7 +122,8 @@ export class PodstripePlan extends LitElement {
       measure: measures.find(({ name }) => name === this.measure) ?? defaultMeasure(measures, rows),
       pod: this.pod ?? "",
       byPod: this.groupBy !== "rack",
-      selected: this.selected ?? undefined,
+      // A script without types may pass a single id.
+      selected: this.selected === null || this.selected === undefined ? undefined : [this.selected].flat(),
       selectedLabel: this.selectedLabel ?? "",
       active: rows.find(({ id }) => id === this.active),
       onMeasure: ({ name }) => (this.measure = name),

@@ -1,7 +1,7 @@
 // The code of `podstripe-elements/react`. Its types are in react.d.ts.
 //
-// These components also run as server components. React sends only plain data from there, but a result has a method
-// that prints it. So they pass a copy to the client components.
+// These components also run as server components. React sends only plain data from there, but results and clusters
+// have methods. So they pass a copy to the client components.
 
 // @ts-expect-error: React is an optional peer dependency, which the build does not install.
 import { createElement, useMemo } from "react";
@@ -11,11 +11,15 @@ import { ClientDiagram, ClientPlan } from "./react-client.js";
 export { PodstripePlacement, PodstripePlan } from "./react-client.js";
 
 const isResult = (value: unknown): value is PlanResult => faultOf(value) === undefined;
-const printsItself = (value: unknown): value is object => Object.hasOwn(Object(value), "toString");
 
-export function PlacementDiagram({ assignment, ...props }: Record<string, unknown>): unknown {
-  const copy: unknown = useMemo(() => (printsItself(assignment) ? { ...assignment } : assignment), [assignment]);
-  return createElement(ClientDiagram, { ...props, assignment: copy });
+/** On a server, returns a result or a cluster without its methods. In a browser, the diagram can use them. */
+function sendable(value: unknown): unknown {
+  const hasMethods = Object.hasOwn(Object(value), "toString") || "podstripeCluster" in Object(value);
+  return typeof window === "undefined" && hasMethods ? structuredClone(value) : value;
+}
+
+export function PlacementDiagram({ assignment, brokers, ...props }: Record<string, unknown>): unknown {
+  return createElement(ClientDiagram, { ...props, assignment: sendable(assignment), brokers: sendable(brokers) });
 }
 
 export function PlanView({ result, ...props }: Record<string, unknown>): unknown {

@@ -2,7 +2,7 @@
 import type { PartitionState } from "podstripe";
 
 export const LEADER = 1;
-/** The first replica, where nothing says who leads. */
+/** The first replica, where nothing says who leads, unless it is known to be out of sync. */
 export const PREFERRED = 64;
 export const IN_ISR = 2;
 export const NOT_IN_ISR = 4;
@@ -13,8 +13,9 @@ export const OBSERVER = 32;
 
 export function replicaOf({ leader, isr, adding, removing, observers, replicas }: PartitionState, id: number): number {
   const isObserver = observers?.includes(id);
+  const mayLead = leader === undefined && id === replicas[0] && isr?.includes(id) !== false;
   return (
-    (id === leader ? LEADER : leader === undefined && id === replicas[0] ? PREFERRED : 0) |
+    (id === leader ? LEADER : mayLead ? PREFERRED : 0) |
     (isr?.includes(id) ? IN_ISR : isr && !isObserver ? NOT_IN_ISR : 0) |
     (adding?.includes(id) ? ADDING : 0) |
     (removing?.includes(id) ? REMOVING : 0) |

@@ -124,11 +124,18 @@ test("a custom engine can project the cluster too", async (context) => {
   assert.deepEqual(modules(), []);
 });
 
+test("a first replica that is out of sync is not drawn as the leader", async (context) => {
+  const { diagram, set } = await open(context);
+  await set({ brokers, assignment: [{ name: "orders", partitions: [{ partition: 0, replicas: [1, 2], isr: [2] }] }] });
+  assert.match((await cellOf(diagram, 1, 0)).words, /is a follower, the preferred leader, not in the ISR/);
+});
+
 test("a topic that does not move, an unknown topic and an empty plan", async (context) => {
   const { element, diagram, set, shows, fails } = await open(context);
   const empty = live.drain(4);
   for (const [properties, sentence] of [
     [{ assignment: drained, topic: "idle" }, "Topic idle has none of the plan's 3 moves."],
+    [{ assignment: live.drain([1, 2, 3]), topic: "" }, "There is no plan."],
     [{ assignment: empty, topic: "" }, "The plan changes nothing."],
   ]) {
     await set(properties);

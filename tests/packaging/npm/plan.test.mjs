@@ -100,7 +100,7 @@ test("the element downloads at most 25 KB gzipped, and no WebAssembly", (context
     await broker(3).click();
     const paths = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
     assert.deepEqual(
-      paths.filter((path) => !/\.(js|css)$/.test(path)),
+      paths.filter((path) => !/\.(js|css|ico)$/.test(path)),
       [],
     );
     const scripts = paths.filter((path) => path.endsWith(".js"));
@@ -152,7 +152,7 @@ test("every planner, validate, audit and place can be shown", () => {
       [cluster.balanceLeaders([2]), "Leaders per broker, after the plan", 9],
       [cluster.validate(cluster.drain(3)), "Disk use per broker, after the plan", 9],
       [cluster.audit(), "Disk use per broker", 9],
-      [cluster.place([topic], { seed: 1 }), "Replicas per broker", 9],
+      [cluster.place([topic], { seed: 1 }), "New replicas per broker", 9],
     ]) {
       await set({ result });
       await page.getByRole("status").getByText(result.overview.headline).waitFor();
@@ -160,7 +160,10 @@ test("every planner, validate, audit and place can be shown", () => {
       assert.equal(await page.locator(".rack button").count(), brokers, result.overview.headline);
     }
     // A placement knows only its own replicas.
-    assert.deepEqual(await textsOf(page.locator(".figure")), Array(9).fill("?"));
+    assert.deepEqual(await textsOf(page.locator(".figure")), Array(9).fill("3"));
+    await set({ result: cluster.place([{ ...topic, replicationFactor: 1 }], { seed: 1 }) });
+    await page.getByRole("img", { name: /Warnings|Errors/ }).waitFor();
+    assert.equal(await page.locator("li", { hasText: "verdict" }).count(), 0);
   });
 });
 
@@ -184,7 +187,8 @@ test("what is unknown is not shown as 0", () => {
     const values = await textsOf(page.locator("[part=figure] .value"));
     assert.deepEqual([values[1], values[3]], ["unknown", "unknown"]);
     assert.equal(await page.getByRole("img", { name: "Fine" }).count(), 0);
-    assert.equal(await page.locator("li.unknown:visible").count(), planned.overview.notChecked.length);
+    assert.ok(planned.overview.notChecked.length > 0);
+    for (const { what } of planned.overview.notChecked) await page.locator("li.unknown", { hasText: what }).waitFor();
     await page.getByRole("group", { name: "No known rack" }).waitFor();
   });
 });
@@ -208,7 +212,7 @@ test("brokers are grouped by pod, reached by keyboard, and fire an event", () =>
     ]);
     assert.match(await page.locator("[part=details]").innerText(), /^Broker 0: pod canary, disk [\d.]+%, data /);
     assert.equal(await page.locator('.rack [tabindex="0"]').count(), 1);
-    await set({ selected: [4], selectedLabel: "to retire" });
+    await set({ selected: 4, selectedLabel: "to retire" });
     assert.equal(await page.getByRole("button", { pressed: true }).getAttribute("aria-label"), "broker 4 to retire");
   });
 });
@@ -242,6 +246,22 @@ test("the page sets the colours and the font", () =>
         return [backgroundColor, fontFamily];
       });
     assert.deepEqual(style, ["rgb(1, 2, 3)", "cursive"]);
+  }));
+
+test("the text stays readable on a dark page that declares no colour scheme", () =>
+  shown({ result: cluster.drain(3) }, async ({ page, element }) => {
+    for (const [text, expected] of [
+      ["#ededed", "rgb(230, 228, 223)"],
+      ["#171717", "rgb(27, 29, 33)"],
+      ["oklch(0.98 0 0)", "rgb(230, 228, 223)"],
+      ["lab(10 0 0)", "rgb(27, 29, 33)"],
+    ]) {
+      await page.evaluate(
+        (color) => void Object.assign(document.documentElement.style, { colorScheme: "normal", color }),
+        text,
+      );
+      assert.equal(await element.evaluate((own) => getComputedStyle(own).color), expected, text);
+    }
   }));
 
 test("a wrong value is reported until it is corrected", () =>

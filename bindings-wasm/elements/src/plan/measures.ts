@@ -1,6 +1,6 @@
 // What the bars can measure, and a broker's figures in words.
 import { sizeOf } from "../sizes.js";
-import { count } from "../words.js";
+import { count, counted } from "../words.js";
 import { UNKNOWN, type Amount, type BrokerRow } from "./rows.js";
 
 export interface Measure {
@@ -12,7 +12,7 @@ export interface Measure {
   top: number;
 }
 
-const DISK_USE: Measure = {
+export const DISK_USE: Measure = {
   name: "Disk use",
   of: ({ disk }) => (disk ? { before: disk.percentBeforeNumber, after: disk.percentAfterNumber } : UNKNOWN),
   format: (percent) => `${Math.round(percent)}%`,
@@ -27,13 +27,21 @@ const DATA: Measure = {
 const REPLICAS: Measure = { name: "Replicas", of: ({ replicas }) => replicas, format: count, top: 1 };
 const LEADERS: Measure = { name: "Leaders", of: ({ leaders }) => leaders, format: count, top: 1 };
 
+export const NEW_REPLICAS: Measure = {
+  name: "New replicas",
+  of: ({ added }) => ({ before: added, after: added }),
+  format: count,
+  top: 1,
+};
+
 /** Returns the measures that are known, or else the replicas. */
 export function measuresOf(rows: readonly BrokerRow[]): Measure[] {
   const measures: Measure[] = [];
   const disks = rows.flatMap(({ disk }) => disk ?? []);
   if (disks.length > 0) measures.push(disks.every(({ percentBefore }) => percentBefore !== null) ? DISK_USE : DATA);
   if (rows.some(({ replicas }) => replicas.before !== null)) measures.push(REPLICAS, LEADERS);
-  return measures.length > 0 ? measures : [REPLICAS];
+  if (measures.length > 0) return measures;
+  return [rows.some(({ added }) => added > 0) ? NEW_REPLICAS : REPLICAS];
 }
 
 export function changes(measure: Measure, row: BrokerRow): boolean {
@@ -66,7 +74,7 @@ export function detailsOf(row: BrokerRow): string {
     inWords("disk", DISK_USE.of(row), (percent) => `${percent}%`),
     peak && peak !== disk.percentBefore && peak !== disk.percentAfter && `peak ${peak}%`,
     inWords("data", DATA.of(row), DATA.format),
-    inWords("replicas", row.replicas, count) ?? `replicas unknown${added > 0 ? ` + ${added}` : ""}`,
+    inWords("replicas", row.replicas, count) ?? (added > 0 ? counted(added, "new replica") : "replicas unknown"),
     inWords("leaders", row.leaders, count),
   ];
   return details.filter(Boolean).join(", ");

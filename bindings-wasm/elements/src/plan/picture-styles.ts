@@ -54,8 +54,7 @@ export const pictureStyles: CSSResult = css`
   .racks {
     /* Otherwise a parent that shrinks to fit would grow to one row of all brokers. */
     contain: inline-size;
-    --stretch: 2.5;
-    --column: max(var(--narrowest), var(--letters) * 0.62em + 0.4em);
+    --column: max(var(--narrowest), var(--letters) * 1.05ch + 0.4em);
     display: flex;
     flex-wrap: wrap;
     gap: 0.7em 1.7em;
@@ -70,10 +69,6 @@ export const pictureStyles: CSSResult = css`
   .medium {
     --narrowest: 3em;
     --height: 4.4em;
-  }
-  .small,
-  .tiny {
-    --stretch: 1;
   }
   .small {
     --narrowest: 24px;
@@ -162,6 +157,9 @@ export const pictureStyles: CSSResult = css`
     overflow: hidden;
     height: var(--height);
     border-radius: 3px;
+    box-shadow: inset 0 -1px var(--line);
+  }
+  .limited .bar {
     background: color-mix(in srgb, var(--line) 35%, transparent);
   }
   .tiny :is(button, .bar) {
@@ -211,6 +209,7 @@ export const pictureStyles: CSSResult = css`
     color: var(--paper);
   }
   [aria-pressed="true"] {
+    background: var(--tint);
     box-shadow: inset 0 0 0 2px var(--accent);
   }
   .drained {

@@ -5,7 +5,7 @@ import { styled } from "../styled.js";
 import { count, counted } from "../words.js";
 import { moveFocus } from "./focus.js";
 import { racksOf, smallestPod, type PodGroup, type RackGroup } from "./groups.js";
-import { changes, detailsOf, type Measure } from "./measures.js";
+import { DISK_USE, NEW_REPLICAS, changes, detailsOf, type Measure } from "./measures.js";
 import type { BrokerRow } from "./rows.js";
 
 export interface Picture {
@@ -52,13 +52,17 @@ export function picture(view: Picture): TemplateResult {
   if (rows.length <= SIZES.medium) labels.push(...amounts.map(({ after }) => measure.format(after ?? 0)));
   const letters = Math.max(...labels.map(({ length }) => length));
   const isPlanned = rows.some((row) => changes(measure, row));
+  // Only a disk has a limit, which the background of its bar shows.
+  const classes = [size, isPlanned && "planned", measure === DISK_USE && "limited"].filter(Boolean).join(" ");
+  // A few brokers may spread out. Among many, a rack with a row of its own would get wider bars than the others.
+  const stretch = Math.min(Math.max(24 / rows.length, 1.15), 2.5);
   return html`<div class="head">
       <h2>${measure.name} per broker${isPlanned ? ", after the plan" : ""}</h2>
       ${measureSwitch(view)}
     </div>
     <div
-      class="racks ${size} ${isPlanned ? "planned" : ""}"
-      ${styled({ "--letters": String(letters) })}
+      class="racks ${classes}"
+      ${styled({ "--letters": String(letters), "--stretch": String(stretch) })}
       @keydown=${moveFocus}
     >
       ${racks.map((rack) => rackGroup(rack, view, scale))}
@@ -91,8 +95,9 @@ function rackGroup({ name, brokers, pods }: RackGroup, view: Picture, scale: Sca
 }
 
 function button(row: BrokerRow, view: Picture, scale: Scale): TemplateResult {
-  const { id, condition, added } = row;
+  const { id, condition } = row;
   const { measure, selected, selectedLabel } = view;
+  const added = measure === NEW_REPLICAS ? 0 : row.added;
   const { before, after } = measure.of(row);
   const isDown = condition === "down";
   const figure = after === null ? "?" : measure.format(after);
@@ -136,7 +141,7 @@ function legend({ rows, measure }: Picture, { colours }: Scale): unknown[] {
   return [
     [...colours].map(([pod, colour]) => html`<span><i ${styled({ "--pod": colour })}></i>${pod}</span>`),
     key("gain", "gained", (row) => growthOf(row) > 0),
-    key("dot", "new replica", ({ added }) => added > 0),
+    key("dot", "new replica", ({ added }) => added > 0 && measure !== NEW_REPLICAS),
     key("loss", "freed", (row) => growthOf(row) < 0),
     key("drained", "to drain", ({ isDrained }) => isDrained),
     key("down", "down", ({ condition }) => condition === "down"),

@@ -27,7 +27,9 @@ const UNFOLDED = 5;
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Returns whether a line is listed among the risks. An audit's errors and warnings are there already. */
-function isRisk({ severity }: OverviewLine, result: PlanResult): boolean {
+function isRisk({ label, severity }: OverviewLine, result: PlanResult): boolean {
+  // A placement has a line that only counts its findings.
+  if (label === "verdict") return false;
   return severity === "info" || (severity !== undefined && !("health" in result));
 }
 
@@ -40,9 +42,8 @@ function entriesOf(result: PlanResult): Entry[] {
   for (const { label, text, severity = "info" } of overview?.lines.filter((line) => isRisk(line, result)) ?? []) {
     entries.push({ kind: severity, text: `${label}: ${text}` });
   }
-  for (const { what, needs } of overview?.notChecked ?? []) {
-    entries.push({ kind: "unknown", text: `${what} (needs ${needs})` });
-  }
+  const skipped = overview?.notChecked.map(({ what }) => what).join("; ");
+  if (skipped) entries.push({ kind: "unknown", text: skipped });
   for (const { message } of notes) entries.push({ kind: "note", text: message });
   const order = Object.keys(KINDS);
   return entries.sort((left, right) => order.indexOf(left.kind) - order.indexOf(right.kind));
@@ -95,7 +96,13 @@ export function risks(result: PlanResult): unknown {
   const entries = entriesOf(result);
   const shown = entries.filter(({ kind }, at) => at < UNFOLDED || (kind !== "info" && kind !== "note"));
   const folded = entries.slice(shown.length);
-  const lines = result.overview?.lines.filter((line) => !isRisk(line, result)) ?? [];
+  const lines = [
+    ...(result.overview?.lines.filter((line) => !isRisk(line, result)) ?? []),
+    ...(result.overview?.notChecked.map(({ what, needs }) => ({
+      label: "not checked",
+      text: `${what} (needs ${needs})`,
+    })) ?? []),
+  ];
   if (entries.length + lines.length === 0) return nothing;
   const fold = html`<details>
     <summary>Details${folded.length > 0 ? ` and ${counted(folded.length, "more remark")}` : ""}</summary>
