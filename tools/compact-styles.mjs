@@ -6,7 +6,9 @@ import { fileURLToPath } from "node:url";
 
 /** @type {(code: string) => string} */
 export const compactStyles = (code) =>
-  code.replace(/\bcss ?`[^`]*`/g, (template) => template.replace(/\/\*.*?\*\//gs, "").replace(/(?<=[`{};])\s*\n\s*/g, ""));
+  code.replace(/\bcss ?`[^`]*`/g, (template) =>
+    template.replace(/\/\*.*?\*\//gs, "").replace(/(?<=[`{};])\s*\n\s*/g, ""),
+  );
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   for (const file of process.argv.slice(2)) writeFileSync(file, compactStyles(readFileSync(file, "utf8")));

@@ -29,7 +29,7 @@ export interface PodstripePlanEventMap extends HTMLElementEventMap {
   inspected: CustomEvent<BrokerDetail>;
 }
 
-// oxlint-disable-next-line no-unsafe-declaration-merging -- The interface only types inherited methods.
+// oxlint-disable no-unsafe-declaration-merging -- The interface only types inherited methods.
 export interface PodstripePlan {
   addEventListener<Name extends keyof PodstripePlanEventMap>(
     type: Name,

@@ -14,7 +14,7 @@ await page.goto(address);
 await page.getByRole("link", { name: "Retire a broker" }).click();
 await page.getByRole("button", { name: `broker ${id} to retire` }).click();
 await page.getByRole("button", { pressed: true }).waitFor();
-const button = page.getByRole("button", { name: "Download the plan" });
+const button = page.getByRole("button", { name: "Download plan" });
 let plan = null;
 if (await button.isEnabled()) {
   const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);

@@ -260,6 +260,9 @@ export const pictureStyles: CSSResult = css`
       max-height: 70vh;
       overflow-y: auto;
     }
+    .pod {
+      --stretch: 1.15;
+    }
     .large {
       --height: 4.5em;
     }

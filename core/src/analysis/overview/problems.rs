@@ -115,7 +115,7 @@ impl<'a> Problems<'a> {
             }
             None => one_line(&finding.message),
         };
-        let advice = cause.and_then(|it| it.advice.as_deref()).map(one_line);
+        let advice = cause.and_then(|it| it.advice).map(one_line);
         OverviewRisk { code: group.code, severity: finding.severity, message, advice }
     }
 }
