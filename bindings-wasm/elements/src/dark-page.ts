@@ -41,10 +41,11 @@ export class DarkPage implements ReactiveController {
   }
 
   private readonly follow = (): void => {
-    const { parentElement, shadowRoot } = this.host;
+    const { shadowRoot } = this.host;
+    const parent = this.host.parentElement ?? (this.host.getRootNode() as Partial<ShadowRoot>).host;
     const sheet = DARK.styleSheet;
-    if (!parentElement || !shadowRoot || !sheet) return;
-    const { color, colorScheme } = getComputedStyle(parentElement);
+    if (!parent || !shadowRoot || !sheet) return;
+    const { color, colorScheme } = getComputedStyle(parent);
     const others = shadowRoot.adoptedStyleSheets.filter((own) => own !== sheet);
     shadowRoot.adoptedStyleSheets = colorScheme === "normal" && isLight(color) ? [...others, sheet] : others;
   };
