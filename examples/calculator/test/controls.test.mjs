@@ -85,7 +85,7 @@ async function hasEffect(page, name) {
   } else if (kind === "text") {
     await control.fill("7");
     await control.press("Tab");
-  } else if (kind === "keys") {
+  } else if (kind === "keys" || (kind === "radio" && (await control.isChecked()))) {
     await control.press("ArrowRight");
   } else await control.click();
   const changed = page
@@ -112,7 +112,7 @@ function prepare() {
     const { localName, type } = element;
     if (element.disabled || element.ariaCurrent || element.checkVisibility() === false) return undefined;
     if (localName === "input")
-      return { number: "number", file: "press", checkbox: "press", range: "keys" }[type] ?? "text";
+      return { number: "number", file: "press", checkbox: "press", radio: "radio", range: "keys" }[type] ?? "text";
     if (localName === "textarea") return "text";
     if (localName === "select") return "select";
     if (["button", "a"].includes(localName)) return "press";
