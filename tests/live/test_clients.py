@@ -82,6 +82,9 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
             assert (from_texts["indirect"]["quorum"], from_texts["indirect"]["groups"]) == (None, None)
             assert read_itself["indirect"]["quorum"]["keepsMajority"] is True
             read_itself["indirect"] |= {"quorum": None, "groups": None}
+            assert read_itself["overview"]["lines"].pop()["text"].endswith("majority kept")
+            assert from_texts["overview"]["lines"].pop()["text"].startswith("not checked")
+            read_itself["overview"]["text"] = from_texts["overview"]["text"]
         if command.startswith("audit"):
             # Only the live cluster shows capacities and the quorum.
             assert from_texts["notChecked"].pop()["what"] == "disk capacity"
