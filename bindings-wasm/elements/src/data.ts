@@ -10,4 +10,4 @@ export { NO_POD, podColours } from "./pod-colours.js";
 export { reachOf, type Reach } from "./reach.js";
 export { alreadyDown, ofPod, outagesOf, withoutBroken, type Outages } from "./sentence.js";
 export { sizeOf } from "./sizes.js";
-export { count, counted } from "./words.js";
+export { capitalized, count, counted } from "./words.js";

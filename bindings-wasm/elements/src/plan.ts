@@ -105,12 +105,15 @@ export class PodstripePlan extends LitElement {
 
   override render(): unknown {
     if (this.fault) return html`<p class="fault" part="verdict" role="alert">${this.fault}</p>`;
-    const result = this.result || {};
-    const summary = html`<p class="verdict" part="verdict" role="status">${verdict(result)}</p>
-      ${figures(result)} ${risks(result)}`;
     const hasPicture = this.only !== "summary" && this.rows.length > 0;
-    return html`${this.only === "brokers" ? nothing : summary}
+    return html`${this.only === "brokers" ? nothing : this.summary()}
     ${hasPicture ? html`<div class="brokers" part="brokers">${this.picture()}</div>` : nothing}`;
+  }
+
+  private summary(): unknown {
+    const result = this.result || {};
+    return html`<p class="verdict" part="verdict" role="status">${verdict(result)}</p>
+      ${figures(result)} ${risks(result)}`;
   }
 
   private picture(): unknown {

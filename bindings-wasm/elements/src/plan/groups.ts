@@ -1,4 +1,5 @@
 // Groups the brokers by rack, and within a rack by pod.
+import { NO_POD } from "../pod-colours.js";
 import type { BrokerRow } from "./rows.js";
 
 export interface PodGroup {
@@ -36,7 +37,7 @@ export function racksOf(rows: readonly BrokerRow[], byPod: boolean): RackGroup[]
   return grouped(rows, rackName).map((rack) => ({
     name: rack.name,
     brokers: rack.rows.length,
-    pods: grouped(rack.rows, ({ pod }) => (isDivided ? (pod ?? "no pod") : "")),
+    pods: grouped(rack.rows, ({ pod }) => (isDivided ? (pod ?? NO_POD) : "")),
   }));
 }
 

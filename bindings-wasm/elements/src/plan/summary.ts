@@ -1,7 +1,7 @@
 // Shows a result's overview: its verdict, its figures and its risks. Core has written every sentence.
 import { html, nothing, type TemplateResult } from "lit";
 import type { OverviewFigure, OverviewLine } from "podstripe";
-import { counted } from "../words.js";
+import { capitalized, counted } from "../words.js";
 import type { PlanResult } from "./result.js";
 
 /** The kinds of entries in the list of risks, the most important first. Each has a word and a sign. */
@@ -22,9 +22,6 @@ interface Entry {
 
 /** Beyond this many entries, infos and notes are folded. The other kinds never are. */
 const UNFOLDED = 5;
-
-/** Only for text that starts with a word of core. A message may start with a topic's name. */
-const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Returns whether a line is listed among the risks. An audit's errors and warnings are there already. */
 function isRisk({ label, severity }: OverviewLine, result: PlanResult): boolean {

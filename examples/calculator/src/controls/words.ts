@@ -1,9 +1,7 @@
 // Numbers, as all of the page says them.
 import { count } from "podstripe-elements/data";
 
-export { count, counted, sizeOf } from "podstripe-elements/data";
-
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export { capitalized, count, counted, sizeOf } from "podstripe-elements/data";
 
 /** Lists the first three names. */
 export const firstOf = (names: readonly string[]): string =>
