@@ -223,10 +223,10 @@ kafka-diff-basic: python js $(BUILT)/conformance
 include tools/suites.mk
 
 # Live experiments, which together take hours. CLUSTERS_AT_ONCE clusters run side by side.
-.PHONY: kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
+.PHONY: kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-leader-canary kafka-upgrade synthetic-soaks
 CLUSTERS_AT_ONCE ?= 1
 LONG_RUN = $(BIN)/pytest --disable-warnings -n $(CLUSTERS_AT_ONCE)
-kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade: $(VENV)/test.group python jvm
+kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-leader-canary kafka-upgrade: $(VENV)/test.group python jvm
 
 # RECORD_TRACES=1 also records tests/traces.
 kafka-applications:
@@ -243,6 +243,10 @@ kafka-soaks:
 
 kafka-containment:
 	$(LONG_RUN) -rP tests/live/long/test_containment.py
+	$(LONG_RUN) -rP tests/live/long/test_pod_or_leader.py
+
+kafka-leader-canary:
+	$(LONG_RUN) -rP tests/live/long/test_three_brokers.py
 
 kafka-upgrade:
 	$(LONG_RUN) tests/live/production/long_runs.py

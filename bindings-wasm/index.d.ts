@@ -433,7 +433,7 @@ export interface Cluster {
   /** Checks the topics against the brokers and rules. */
   audit(options?: Short<OptionsOf<AuditRequest>>): Audit;
   audit(options?: OptionsOf<AuditRequest>): Audit;
-  /** Recommends the brokers of the canary pod and the interval, with alternatives. */
+  /** Recommends the brokers of the canary pod and the interval, with alternatives, or else a leader canary. */
   recommend(options?: Short<OptionsOf<RecommendRequest>>): Recommendation;
   recommend(options?: OptionsOf<RecommendRequest>): Recommendation;
   /** Predicts problems during topic creation or a canary deployment. */
@@ -827,7 +827,7 @@ export interface WhatIfChoices {
 }
 
 /**
- * Recommends the brokers of the canary pod and the interval, with alternatives.
+ * Recommends the brokers of the canary pod and the interval, with alternatives, or else a leader canary.
  * @group Reports
  */
 export function recommend(request: RecommendRequest): Recommendation;

@@ -505,6 +505,13 @@ export interface DeployStepRequest {
    * topic that is not listed, a retention that equals some broker's default is taken as inherited.
    */
   topicOverrides?: Readonly<Record<string, readonly string[]>> | null;
+  /**
+   * Whether the canary is one broker that leads only canary partitions, in place of a pod. It needs
+   * `inspectsBrokers`.
+   */
+  leaderCanary?: boolean | null;
+  /** The broker of the leader canary. This implies `leaderCanary`. */
+  leaderCanaryBroker?: number | null;
 }
 
 export interface DiffOptions {
@@ -1257,6 +1264,13 @@ export interface RolloutRequest {
   allowDowntime?: boolean | null;
   /** The highest acceptable share of partitions with a replica in the canary pod. More is an error. */
   maxExposurePercent?: number | null;
+  /**
+   * Whether to start with one broker that leads only canary partitions, which needs no pod. The limit of the
+   * exposure then applies to the partitions that it leads.
+   */
+  leaderCanary?: boolean | null;
+  /** The broker of the leader canary. This implies `leaderCanary`. */
+  leaderCanaryBroker?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */

@@ -2014,8 +2014,12 @@ export interface Recommendation {
   notes: Note[];
   /** The pod and rule that the cluster has, or `null` if it has none. They are also the first choice if they work and meet the request's constraints. Otherwise their findings say why they do not work. */
   current: RecommendedChoice | null;
-  /** The overview of the first choice, or why there is none. */
+  /** The overview of the leader canary if that is preferred, or else of the first choice or of why there is none. */
   overview: Overview;
+  /** The canary that needs no pod, or `null` if the cluster has fewer than three live brokers. */
+  leaderCanary?: LeaderCanary;
+  /** Whether the leader canary is advised, because no pod works or the first choice would strain the disks. */
+  prefersLeaderCanary?: boolean;
 }
 /** The topics that a canary rule does not apply to, in the form that its `exempt` accepts. */
 export interface ExemptTopics {
@@ -2151,6 +2155,36 @@ export interface GridCell {
   /** The topics with a canary partition, of those that are not exempt. */
   coverage: Share;
 }
+/** A broker that gets a build first, and leads only a few of its partitions during the soak. No data is copied. */
+export interface LeaderCanary {
+  /** The broker. */
+  broker: number;
+  /** The canary interval: every Nth partition is a canary. */
+  interval: number;
+  /** The partitions that are chosen for it to lead, sorted by topic and partition. */
+  partitions: PartitionOf[];
+  /** The partitions that it leads during the soak. A build that fails clients can hurt these. */
+  led: Share;
+  /** The partitions whose preferred leader it is otherwise. */
+  usuallyLed: Share;
+  /** The partitions of which it has a replica. A build that is a slow follower, or damages replication, can hurt these. */
+  hosted: Share;
+  /** The topics with a chosen partition, of those that are not exempt. */
+  topics: Share;
+  /** Number of chosen partitions that are not canary partitions. They stand in if no canary partition has traffic. */
+  substitutes: number;
+  /** Number of other partitions that it leads, because they have no other replica or Kafka rejects a new order. */
+  unprotected: number;
+  /** What it contains and what it costs, in words. */
+  overview: Overview;
+}
+/** A partition. */
+export interface PartitionOf {
+  /** The topic. */
+  topic: string;
+  /** The partition's id. */
+  partition: number;
+}
 /** The restart order for a deployment. */
 export interface Rollout {
   /** Brokers that cannot be restarted yet, sorted by id. */
@@ -2212,13 +2246,8 @@ export interface Rollout {
   findings: Finding[];
   /** The order in words: the pods, the first and the largest step, and the brokers that must wait. */
   overview: Overview;
-}
-/** A partition. */
-export interface PartitionOf {
-  /** The topic. */
-  topic: string;
-  /** The partition's id. */
-  partition: number;
+  /** The broker of the first step and the partitions that it leads, if a leader canary was asked for. */
+  leaderCanary?: LeaderCanary;
 }
 /** The blast radius of the selected brokers, and of every pod and rack. */
 export interface BlastRadius {
@@ -3228,6 +3257,10 @@ export interface DeployStep {
   handBack?: HandBack;
   /** Which brokers other plans must not let lead. Pass this text to `leaseStep`, which records them in the cluster. */
   demotions?: string;
+  /** The leader canary, in the first step. It comes once more before the first restart, chosen by the measured traffic. */
+  leaderCanary?: LeaderCanary;
+  /** Whether the replica lists are reordered for a leader canary that still waits for its usual share. */
+  isRestricted?: boolean;
 }
 /** What a driver must do to collect samples. */
 export interface ProbeWork {
@@ -3235,7 +3268,7 @@ export interface ProbeWork {
   topic: string;
   /** The configs to create it with. */
   configs: Record<string, string>;
-  /** The actions that give each broker a partition to lead. A reassignment only adds replicas, and may be left out. */
+  /** The actions that give each broker a partition to lead. A reassignment only changes followers, and may be left out. */
   actions: ClusterAction[];
   /** The brokers to probe, sorted by id. */
   targets: ProbeTarget[];

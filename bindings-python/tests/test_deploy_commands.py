@@ -4,6 +4,7 @@ import errno
 import json
 import os
 import signal
+import socket
 import subprocess
 import sys
 import time
@@ -236,3 +237,16 @@ def test_the_example_check_fails_once_the_application_counts_an_error(root, tmp_
         assert check() == (1, "produce_errors_total went from 7 to 8\n")
         server.shutdown()
     assert check()[0] == 1
+
+
+def test_the_command_undoes_without_a_terminal_although_the_cluster_cannot_be_reached(root, tmp_path):
+    journal = tmp_path / "deploy.journal"
+    journal.write_bytes((root / "tests/compat/stored-d68981f1/deploy-failed.journal").read_bytes())
+    # The socket does not listen, so every connection is refused.
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        server = f"127.0.0.1:{closed.getsockname()[1]}"
+        options = ["--bootstrap-server", server, "--timeout", "1", "--deadline", "1", "--journal", str(journal)]
+        ran = podstripe("deploy", "--cancel", "--undo", f"touch {tmp_path}/undone.{{broker}}", *options)
+    assert "the undo goes on without seeing the cluster" in ran.err
+    assert sorted(path.name for path in tmp_path.glob("undone.*")) == ["undone.4", "undone.5", "undone.6"]

@@ -149,6 +149,11 @@ const PHRASES: &[[&str; 3]] = &[
         "podstripe.kafka.apply(..., clear_throttles=True)",
         "podstripe apply --clear-throttles",
     ],
+    [
+        "use a leader canary, which",
+        "use a leader canary (leader_canary=True), which",
+        "use a leader canary (deploy --leader-canary), which",
+    ],
     ["podstripe apply --cancel", "podstripe.kafka.apply(..., cancel=True)", "podstripe apply --cancel"],
     ["podstripe publish --retiring", "podstripe.kafka.publish with retiring", "podstripe publish --retiring"],
     ["podstripe publish --demoted", "podstripe.kafka.publish with demoted", "podstripe publish --demoted"],

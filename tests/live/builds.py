@@ -162,7 +162,9 @@ def comparison_of(step):
     return step.get("comparison") or {"held": [], "lost": [], "warnings": [], "differences": []}
 
 
-def deploy(shell, build, options="", status=1, program="podstripe", interrupts=lambda _: False, proxies=None):
+def deploy(
+    shell, build, options="", status=1, program="podstripe", interrupts=lambda _: False, proxies=None, rule=RULE
+):
     """Deploys a build with an undo command. Returns the steps, the restarted brokers, and when a signal was sent.
 
     `interrupts` gets the steps so far, and returns whether to press Ctrl-C. The build's proxies end with the command,
@@ -181,14 +183,14 @@ def deploy(shell, build, options="", status=1, program="podstripe", interrupts=l
         if steps and not signalled and interrupts(steps):
             signalled.append(time.time())
             os.kill(int(shell.read("pid")), signal.SIGINT)
-        is_soaking = any(step["message"] == "watching the canary pod" for step in steps)
+        is_soaking = any(step["message"].startswith("watching ") for step in steps)
         if build.signal and is_soaking and not signalled:
             signalled.append(time.time())
             cluster.disable(*build.brokers, by=build.signal)
 
     log.unlink(missing_ok=True)
     with ExitStack() as own:
-        command = f"{program} deploy {build.connection} {RULE} {commands} --yes --json {options}"
+        command = f"{program} deploy {build.connection} {rule} {commands} --yes --json {options}"
         shell(f"(echo $BASHPID > pid; exec {command}) | {stamp} > steps", status=status, meanwhile=serve, seconds=900)
     return steps_in(log), restarted, signalled
 

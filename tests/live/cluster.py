@@ -74,14 +74,18 @@ def log_of(folder: Path) -> dict[str, Any]:
 class Cluster:
     """Use it in a `with` statement: that ends every process and removes the folder."""
 
-    def __init__(self, overrides: dict[str, str] | None = None) -> None:
+    def __init__(self, overrides: dict[str, str] | None = None, *, is_combined: bool = False) -> None:
+        """With `is_combined`, it has only brokers 1 to 3, which are also the controllers."""
         self.common_settings = SETTINGS | (overrides or {})
         self.home = Path(tempfile.mkdtemp(prefix="podstripe-live-"))
-        self.racks = dict(RACKS)
-        self.ports = {node: free_port() for node in (CONTROLLER, *RACKS)}
-        self.bootstrap = ",".join(f"127.0.0.1:{self.ports[broker]}" for broker in RACKS)
+        self.racks = {id: rack for id, rack in RACKS.items() if id <= 3 or not is_combined}
+        self.ports = {node: free_port() for node in (self.racks if is_combined else (CONTROLLER, *RACKS))}
+        self.voter_ports = (
+            {id: free_port() for id in self.racks} if is_combined else {CONTROLLER: self.ports[CONTROLLER]}
+        )
+        self.bootstrap = ",".join(f"127.0.0.1:{self.ports[broker]}" for broker in self.racks)
         # Replication has its own listener, so that a bad build can fail clients alone.
-        self.internal_ports = {broker: free_port() for broker in RACKS}
+        self.internal_ports = {broker: free_port() for broker in self.racks}
         self.builds: dict[int, dict[str, str]] = {}
         """The settings that a broker's current build changes."""
         self.processes: dict[int | str, subprocess.Popen[bytes]] = {}
@@ -116,11 +120,11 @@ class Cluster:
             (self.home / "bin/podstripe").symlink_to(Path(INSTALLED, "bin/podstripe"))
         self.launch("tools", "tools", str(self.home / "tools"))
         until("the process for the tools listens", (self.home / "tools").exists)
-        for node in (CONTROLLER, *RACKS):
+        for node in self.ports:
             self.format(node)
-        for node in (CONTROLLER, *RACKS):
+        for node in self.ports:
             self.launch(node, "server", str(self.settings(node)))
-        self.wait_for(RACKS)
+        self.wait_for(self.racks)
         # Kafka creates __consumer_offsets when a group is first asked for.
         until("groups have coordinators", self.has_coordinators)
 
@@ -154,7 +158,7 @@ class Cluster:
         settings = self.common_settings | {
             "node.id": str(node),
             "log.dirs": ",".join(map(str, self.log_dirs(node))),
-            "controller.quorum.voters": f"{CONTROLLER}@127.0.0.1:{self.ports[CONTROLLER]}",
+            "controller.quorum.voters": ",".join(f"{id}@127.0.0.1:{port}" for id, port in self.voter_ports.items()),
         }
         if node == CONTROLLER:
             settings |= {"process.roles": "controller", "listeners": f"CONTROLLER://{address}"}
@@ -164,7 +168,14 @@ class Cluster:
                 "broker.rack": self.racks[node],
                 "inter.broker.listener.name": "INTERNAL",
             }
-            settings |= {"listeners": self.listeners(node, self.ports[node])} | self.builds.get(node, {})
+            settings["listeners"] = listeners = self.listeners(node, self.ports[node])
+            if node in self.voter_ports:
+                settings |= {
+                    "process.roles": "broker,controller",
+                    "listeners": f"{listeners},CONTROLLER://127.0.0.1:{self.voter_ports[node]}",
+                    "advertised.listeners": listeners,
+                }
+            settings |= self.builds.get(node, {})
         self.settings(node).write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
         return self.settings(node)
 
@@ -277,6 +288,11 @@ class Cluster:
 
     def install(self, builds: dict[int, dict[str, str]]) -> None:
         """Restarts brokers with these changes to their settings."""
+        if len(builds.keys() & self.voter_ports.keys()) > 1:
+            # Voters restart in turn, so that the quorum keeps its majority.
+            for broker, build in builds.items():
+                self.install({broker: build})
+            return
         for broker in builds.keys() & self.disabled.keys():
             self.disabled[broker].kill()
             self.disabled.pop(broker).wait()

@@ -63,7 +63,8 @@ def shell(cluster: Cluster) -> Iterator[Shell]:
     # Inside the cluster's folder, which is removed at the end.
     shell = Shell(cluster, Path(tempfile.mkdtemp(dir=cluster.home)))
     yield shell
-    changed = [broker for broker in RACKS if broker not in cluster.processes or cluster.builds.get(broker)]
+    brokers = [broker for broker in RACKS if broker in cluster.racks]
+    changed = [broker for broker in brokers if broker not in cluster.processes or cluster.builds.get(broker)]
     if changed:
         cluster.install({broker: {} for broker in changed})
     listing = "kafka-topics.sh --list --exclude-internal --bootstrap-server $KAFKA"

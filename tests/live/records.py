@@ -25,8 +25,10 @@ class Writer:
     partition, and `failures` lists what was not acknowledged.
     """
 
-    def __init__(self, bootstrap: str, partitions: Iterable[tuple[str, int]]) -> None:
-        self.producer = Producer(client(bootstrap) | {"enable.idempotence": True, "linger.ms": 5})
+    def __init__(
+        self, bootstrap: str, partitions: Iterable[tuple[str, int]], settings: dict[str, int] | None = None
+    ) -> None:
+        self.producer = Producer(client(bootstrap) | {"enable.idempotence": True, "linger.ms": 5} | (settings or {}))
         self.partitions = list(partitions)
         self.written: Counter[tuple[str, int]] = Counter()
         self.failures: list[str] = []

@@ -20,8 +20,6 @@ from cluster import ROOT, until
 from guide import BLOCK, rewrite, words
 from records import count
 
-from podstripe import parse
-
 PAGE = ROOT / "docs/tutorial.md"
 # The soaks are shorter, but each still waits for a good verdict.
 QUICKER = {"--soak 1m": "--soak 3s", "--soak 10s": "--soak 0", "podstripe deploy": f"podstripe deploy {QUICK}"}
@@ -42,8 +40,7 @@ def test_the_tutorial(tmp_path, changes):
             commands, is_bad = step["code"], "{broker} bad" in step["code"]
             for text, change in (changes | (FULL_DISK if box.has_full_disk() else {})).items():
                 commands = commands.replace(text, change)
-            if is_bad:
-                assert box.writer.failures == []
+            failures_before = len(box.writer.failures)
             printed = box.cluster.run(
                 shlex.join(["python", terminal.__file__, connect["code"] + commands]),
                 folder=tmp_path,
@@ -52,21 +49,24 @@ def test_the_tutorial(tmp_path, changes):
                 seconds=600,
             )
             print(commands, printed)
+            assert (len(box.writer.failures) > failures_before) == is_bad
+            if is_bad:
+                chosen = set(
+                    re.findall(r"[a-z]+-\d*9\b", printed.partition("during the soak, broker")[2].partition(":")[0])
+                )
             assert ("this run ends after the soak" in printed) == ("--canary-only" in commands)
             if "podstripe isolate" in commands:
                 assert f"apply plan.json --bootstrap-server {box.cluster.bootstrap}" in re.sub(r"\\\n *", "", printed)
             outputs[step] = terminal.abridge_like(printed, step["shown"])
             assert "UPDATE" in os.environ or words(outputs[step]) == words(step["shown"])
         pods = json.loads((box.work / "pods.json").read_text())
-        assert deployed[:3] == pods["canary"] and sorted(deployed[3:6]) == pods["stable"]
+        good, bad, with_pod = deployed[:6], deployed[6:8], deployed[8:]
         # The bad build reached one broker, and was undone there.
-        assert deployed[6:] == pods["canary"][:1] * 2 and not any(box.cluster.builds.values())
+        assert sorted(good) == sorted(box.cluster.racks) and bad[0] == bad[1] and not any(box.cluster.builds.values())
+        assert with_pod[:3] == pods["canary"] and sorted(with_pod[3:]) == pods["stable"]
         box.writer.__exit__(None, None, None)
         failed = Counter(failure.partition(":")[0] for failure in box.writer.failures)
-        topics = parse(box.cluster.run("kafka-topics.sh --describe --bootstrap-server $KAFKA")).topics
-        rows = [(topic.name, row) for topic in topics if topic.name in sandbox.TOPICS for row in topic.partitions]
-        assert set(failed) == {f"{name}-{row.partition}" for name, row in rows if row.leader == pods["canary"][0]}
-        assert all(name.endswith("9") for name in failed)
+        assert set(failed) == chosen
         stored = sum((count(box.cluster.bootstrap, *topic) for topic in sandbox.TOPICS.items()), Counter())
         # A write that fails while its leader changes can have been stored all the same.
         for (topic, partition), acknowledged in box.writer.written.items():

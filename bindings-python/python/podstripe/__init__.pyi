@@ -138,6 +138,7 @@ from ._results.common import (
     FeatureTarget as FeatureTarget,
     Finding as Finding,
     InspectionWork as InspectionWork,
+    LeaderCanary as LeaderCanary,
     LostReplica as LostReplica,
     NotChecked as NotChecked,
     Note as Note,

@@ -1203,6 +1203,8 @@ def rollout(
     controller: int | None = None,
     allow_downtime: bool | None = None,
     max_exposure_percent: int | None = None,
+    leader_canary: bool | None = None,
+    leader_canary_broker: int | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -1230,6 +1232,9 @@ def rollout(
             factor of 1.
         max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod. More is an
             error.
+        leader_canary: Whether to start with one broker that leads only canary partitions, which needs no pod. The limit
+            of the exposure then applies to the partitions that it leads.
+        leader_canary_broker: The broker of the leader canary. This implies `leader_canary`.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1633,6 +1638,8 @@ def deploy_step(
     inspections: Sequence[Mapping[str, Any]] | None = None,
     accept_changes: Sequence[str] | None = None,
     topic_overrides: Mapping[str, Sequence[str]] | None = None,
+    leader_canary: bool | None = None,
+    leader_canary_broker: int | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -1699,6 +1706,9 @@ def deploy_step(
             and a topic.
         topic_overrides: The names of the configs that each topic of the snapshot sets itself, by the source that Kafka
             states. For a topic that is not listed, a retention that equals some broker's default is taken as inherited.
+        leader_canary: Whether the canary is one broker that leads only canary partitions, in place of a pod. It needs
+            `inspects_brokers`.
+        leader_canary_broker: The broker of the leader canary. This implies `leader_canary`.
     """
     result: DeployStep = call("deployStep", locals())
     return result

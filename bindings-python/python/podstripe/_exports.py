@@ -114,6 +114,7 @@ HOMES = {
     "KeyGrowth": "_results.key_growth",
     "KeyPartitions": "_results.key_partitions",
     "LargeTable": "_table",
+    "LeaderCanary": "_results.common",
     "LeaderChanges": "_results.impact",
     "LeaseStep": "_results.lease_step",
     "LimitExceededError": "_errors",

@@ -945,6 +945,8 @@ class Methods(Loaded):
         controller: int | None = None,
         allow_downtime: bool | None = None,
         max_exposure_percent: int | None = None,
+        leader_canary: bool | None = None,
+        leader_canary_broker: int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
@@ -967,6 +969,9 @@ class Methods(Loaded):
                 replication factor of 1.
             max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod. More is
                 an error.
+            leader_canary: Whether to start with one broker that leads only canary partitions, which needs no pod. The
+                limit of the exposure then applies to the partitions that it leads.
+            leader_canary_broker: The broker of the leader canary. This implies `leader_canary`.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.

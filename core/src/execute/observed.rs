@@ -196,6 +196,10 @@ impl Baseline {
         self.decline_with(&self.down(observed), state, observed)
     }
 
+    pub(super) fn was_live(&self, broker: BrokerId) -> bool {
+        self.live.contains(&broker)
+    }
+
     /// Returns the brokers that were live and no longer are.
     pub(super) fn down(&self, observed: &Observed<'_>) -> Vec<BrokerId> {
         self.live.iter().copied().filter(|id| !observed.is_live(*id)).collect()

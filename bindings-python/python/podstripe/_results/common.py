@@ -579,6 +579,48 @@ class PodDisk(Record):
 @with_rows
 @with_key
 @dataclass(frozen=True, repr=False, slots=True)
+class LeaderCanary(Record):
+    """A broker that gets a build first, and leads only a few of its partitions during the soak. No data is copied."""
+
+    broker: int
+    """The broker."""
+    interval: int
+    """The canary interval: every Nth partition is a canary."""
+    partitions: Rows[PartitionAt]
+    """The partitions that are chosen for it to lead, sorted by topic and partition."""
+    led: Share
+    """The partitions that it leads during the soak. A build that fails clients can hurt these."""
+    usually_led: Share
+    """The partitions whose preferred leader it is otherwise."""
+    hosted: Share
+    """The partitions of which it has a replica. A build that is a slow follower, or damages replication, can hurt
+    these."""
+    topics: Share
+    """The topics with a chosen partition, of those that are not exempt."""
+    substitutes: int
+    """Number of chosen partitions that are not canary partitions. They stand in if no canary partition has traffic."""
+    unprotected: int
+    """Number of other partitions that it leads, because they have no other replica or Kafka rejects a new order."""
+    overview: Overview
+    """What it contains and what it costs, in words."""
+
+
+@with_added_fields
+@with_key
+@dataclass(frozen=True, repr=False, slots=True)
+class PartitionAt(Record):
+    """A partition."""
+
+    topic: str
+    """The topic."""
+    partition: int
+    """The partition's id."""
+
+
+@with_added_fields
+@with_rows
+@with_key
+@dataclass(frozen=True, repr=False, slots=True)
 class RolloutStep(Record):
     """Brokers that can be restarted together."""
 
@@ -605,18 +647,6 @@ class RolloutStep(Record):
     assignment."""
     ends_wave: bool
     """Whether this is the last step of a pod, and so a good time to check the new build."""
-
-
-@with_added_fields
-@with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PartitionAt(Record):
-    """A partition."""
-
-    topic: str
-    """The topic."""
-    partition: int
-    """The partition's id."""
 
 
 @with_added_fields
@@ -745,7 +775,8 @@ class ProbeWork(Record):
     configs: dict[str, str]
     """The configs to create it with."""
     actions: Rows[ClusterAction]
-    """The actions that give each broker a partition to lead. A reassignment only adds replicas, and may be left out."""
+    """The actions that give each broker a partition to lead. A reassignment only changes followers, and may be left
+    out."""
     targets: Rows[ProbeTarget]
     """The brokers to probe, sorted by id."""
     history_seconds: int

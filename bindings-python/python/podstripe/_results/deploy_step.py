@@ -11,6 +11,7 @@ from .common import (
     ClusterAction,
     Finding,
     InspectionWork,
+    LeaderCanary,
     ProbeVerdict,
     ProbeWork,
     RolloutStep,
@@ -74,6 +75,11 @@ class DeployStep(Answer):
     demotions: str | None = None
     """Which brokers other plans must not let lead. Pass this text to `lease_step`, which records them in the
     cluster."""
+    leader_canary: LeaderCanary | None = None
+    """The leader canary, in the first step. It comes once more before the first restart, chosen by the measured
+    traffic."""
+    is_restricted: bool | None = None
+    """Whether the replica lists are reordered for a leader canary that still waits for its usual share."""
 
 
 @with_added_fields

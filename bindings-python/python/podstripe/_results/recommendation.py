@@ -9,6 +9,7 @@ from .._pickles import with_added_fields
 from .._types import Counts, Rule
 from .common import (
     Finding,
+    LeaderCanary,
     NotChecked,
     Note,
     Overview,
@@ -55,7 +56,11 @@ class Recommendation(Answer):
     """The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and
     meet the request's constraints. Otherwise their findings say why they do not work."""
     overview: Overview = NOT_SET
-    """The overview of the first choice, or why there is none."""
+    """The overview of the leader canary if that is preferred, or else of the first choice or of why there is none."""
+    leader_canary: LeaderCanary | None = None
+    """The canary that needs no pod, or `None` if the cluster has fewer than three live brokers."""
+    prefers_leader_canary: bool | None = None
+    """Whether the leader canary is advised, because no pod works or the first choice would strain the disks."""
 
 
 @with_added_fields

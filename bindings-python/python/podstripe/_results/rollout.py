@@ -9,6 +9,7 @@ from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     Finding,
+    LeaderCanary,
     NotChecked,
     Note,
     Overview,
@@ -49,6 +50,8 @@ class Rollout(Answer):
     """Why brokers must wait, and the risks that remain."""
     overview: Overview = NOT_SET
     """The order in words: the pods, the first and the largest step, and the brokers that must wait."""
+    leader_canary: LeaderCanary | None = None
+    """The broker of the first step and the partitions that it leads, if a leader canary was asked for."""
 
 
 @with_added_fields

@@ -20,7 +20,7 @@ codes! {
         BrokerNotRegistered = "BROKER_NOT_REGISTERED",
         /// A broker with replicas is shutting down.
         BrokerShuttingDown = "BROKER_SHUTTING_DOWN",
-        /// No broker of an isolated pod can be restarted, so a new build cannot be tried there first.
+        /// There is no canary pod, or none of its brokers can be restarted, so a new build cannot be tried there first.
         CanaryNotDeployed = "CANARY_NOT_DEPLOYED",
         /// A partition that a rule confines to a pod has replicas outside it.
         CanaryOutsidePod = "CANARY_OUTSIDE_POD",
@@ -134,7 +134,7 @@ codes! {
         NothingToCopyFrom = "NOTHING_TO_COPY_FROM",
         /// The reassignment finishes with replicas that are not in sync.
         NotAllInSync = "NOT_ALL_IN_SYNC",
-        /// No partition of these topics matches a rule, so the canary pod does not cover them.
+        /// No partition of these topics matches a rule, so the canary does not cover them.
         NoIsolatedPartition = "NO_ISOLATED_PARTITION",
         /// The plan lists a partition without changing it.
         NoOp = "NO_OP",
@@ -192,7 +192,7 @@ codes! {
         ProtectedTopic = "PROTECTED_TOPIC",
         /// A voter of the controller quorum is down or behind, or one failure, restart or shutdown could take the majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
-        /// The controller quorum has no majority without the canary pod, so a bad build there can stop the cluster.
+        /// The controller quorum has no majority without the canary brokers, so a bad build there can stop the cluster.
         QuorumInPod = "QUORUM_IN_POD",
         /// The input does not show the controller quorum, and the safety of the result depends on it.
         QuorumUnknown = "QUORUM_UNKNOWN",
@@ -321,6 +321,7 @@ impl FindingCode {
             | Self::CanaryNotDeployed
             | Self::CreationRejected
             | Self::ExposureTooHigh
+            | Self::HandBackUnavailable
             | Self::KeptReplicaUnavailable
             | Self::MoveBlocksWrites
             | Self::ObserversLost

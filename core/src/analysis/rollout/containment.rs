@@ -17,6 +17,20 @@ pub(super) fn containment(
     canaries: &[BrokerId],
     safeguards: Safeguards<'_>,
 ) -> Result<Vec<Finding>, Error> {
+    if let Some(canary) = safeguards.leader_canary {
+        let mut findings = canary.findings(safeguards.max_exposure_percent);
+        let broker = canary.broker;
+        if let Some(mut finding) =
+            safeguards.quorum.and_then(|it| quorum_in_pod(current, judge, &[broker], it))
+        {
+            finding.message = format!(
+                "the controller quorum has no majority without broker {broker}, so a bad build there can stop the \
+                 whole cluster; name another broker, or repair the other voters"
+            );
+            findings.push(finding);
+        }
+        return Ok(findings);
+    }
     let is_canary = |id: BrokerId| canaries.binary_search(&id).is_ok();
     let (mut exposure, mut confined, mut violations) = (Share::default(), 0, 0_u64);
     for topic in &current.topics {

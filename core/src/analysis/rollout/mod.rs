@@ -6,8 +6,8 @@
 //! 3. What each step can hurt is said before it is taken.
 //!
 //! # The order
-//! Pods are waves: those with a rule first, then the others by name, then the brokers without a pod. A wave's brokers are
-//! put into [groups](groups) that can be down together:
+//! Pods are waves: those with a rule first, then the others by name, then the brokers without a pod. A leader canary is a
+//! wave of its own, before all of them. A wave's brokers are put into [groups](groups) that can be down together:
 //!
 //! | rule | in one group |
 //! |---|---|
@@ -45,7 +45,8 @@ use self::{
     creation::Factors,
 };
 use super::{
-    Coordinates, Counts, Finding, FindingCode, Judge, NotChecked, Overview, Severity, Share, Verdict,
+    Coordinates, Counts, Finding, FindingCode, Judge, LeaderCanary, NotChecked, Overview, Severity, Share,
+    Verdict,
     blast_radius::{
         counts::Tally,
         disjoint_sets::{DisjointSets, Hosting},
@@ -127,6 +128,9 @@ pub struct Rollout {
     pub findings: Vec<Finding>,
     /// The order in words: the pods, the first and the largest step, and the brokers that must wait.
     pub overview: Overview,
+    /// The broker of the first step and the partitions that it leads, if a leader canary was asked for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub leader_canary: Option<LeaderCanary>,
 }
 
 /// Computes the restart order for a cluster.
@@ -158,8 +162,12 @@ pub(crate) fn rollout(
         &canary_brokers(judge, options.pods.as_deref()),
         safeguards,
     )?);
+    let first = safeguards.leader_canary.map(|canary| canary.broker);
+    if let Some(id) = first.filter(|id| found.waits(index, *id)) {
+        found.blocked.extend(index.ids().iter().filter(|other| **other != id && judge.is_up(**other)));
+    }
     let counts = Counts::ordered(&mut findings);
-    let waves = waves(judge, options);
+    let waves = waves(judge, options, first);
     let mut groups = Vec::new();
     for (pod, brokers) in waves {
         let ready: Vec<BrokerId> = brokers.into_iter().filter(|id| !found.waits(index, *id)).collect();
@@ -178,8 +186,12 @@ pub(crate) fn rollout(
         verdict: counts.verdict(),
         counts,
         findings,
+        leader_canary: safeguards.leader_canary.cloned(),
         ..Rollout::default()
     };
+    if first.is_some() {
+        answer.not_checked.retain(|check| *check != NotChecked::ISOLATION);
+    }
     if !current.shows_isr() {
         answer.not_checked.push(NotChecked::IN_SYNC);
     }
@@ -272,20 +284,27 @@ fn ordered_pods(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<Stri
     pods.iter().map(|pod| (pod.name.map(Into::into), pod.ids())).collect()
 }
 
-/// The waves: the pod, and its live brokers. The controller's broker is a wave of its own, the last.
-fn waves(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<String>, Vec<BrokerId>)> {
+/// The waves: the pod, and its live brokers. The broker `first` is a wave of its own, and so is the controller's, the last.
+fn waves(
+    judge: &Judge<'_>,
+    options: &RolloutOptions,
+    first: Option<BrokerId>,
+) -> Vec<(Option<String>, Vec<BrokerId>)> {
     let mut waves = ordered_pods(judge, options);
     if waves.is_empty() {
         waves.push((None, judge.index().ids().to_vec()));
     }
     let mut last = None;
     for (pod, ids) in &mut waves {
-        ids.retain(|id| judge.is_up(*id));
+        ids.retain(|id| judge.is_up(*id) && Some(*id) != first);
         if let Some(at) = ids.iter().position(|id| Some(*id) == options.controller) {
             last = Some((pod.clone(), vec![ids.remove(at)]));
         }
     }
     waves.extend(last);
+    if let Some(broker) = first.and_then(|id| judge.broker(id)) {
+        waves.insert(0, (broker.pod.clone(), vec![broker.id]));
+    }
     waves.retain(|(_, ids)| !ids.is_empty());
     waves
 }

@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use crate::{cluster::BrokerId, state::Quorum};
+use crate::{analysis::LeaderCanary, cluster::BrokerId, state::Quorum};
 
 /// The rule for grouping brokers into a restart step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -45,4 +45,6 @@ pub(crate) struct Safeguards<'a> {
     pub(crate) is_partial: bool,
     /// The highest acceptable share of partitions with a replica on the canary brokers.
     pub(crate) max_exposure_percent: Option<u32>,
+    /// The broker that comes first, in place of a canary pod. The limit of the exposure then applies to what it leads.
+    pub(crate) leader_canary: Option<&'a LeaderCanary>,
 }

@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::Rollout;
 use crate::{
-    analysis::{NotChecked, Overview, OverviewLine, Problems, Severity},
+    analysis::{LeaderCanary, NotChecked, Overview, OverviewLine, Problems, Severity},
     cluster::BrokerId,
     error::{count_of, listed, named},
     value::brief,
@@ -26,6 +26,7 @@ impl Rollout {
         if !self.down.is_empty() {
             lines.push(OverviewLine::new("skipped", format!("{}, already fenced", named(&self.down))));
         }
+        lines.extend(self.leader_canary.as_ref().map(LeaderCanary::line));
         lines.extend(self.order_line());
         self.add_step_lines(&mut lines);
         let problems = Problems { findings: &self.findings, causes: &[] };

@@ -42,6 +42,11 @@ options! {
         allow_downtime: bool = FLAG,
         /// The highest acceptable share of partitions with a replica in the canary pod. More is an error.
         max_exposure_percent: Option<u32> = PERCENT,
+        /// Whether to start with one broker that leads only canary partitions, which needs no pod. The limit of the
+        /// exposure then applies to the partitions that it leads.
+        leader_canary: bool = FLAG,
+        /// The broker of the leader canary. This implies `leaderCanary`.
+        leader_canary_broker: Option<BrokerId> = Kind::new("integer", |field, _| field.id()),
     }
 }
 
@@ -79,7 +84,14 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
     pub fn rollout(&self, options: &RolloutOptions) -> Result<Rollout, Error> {
         let (_, cluster, current) = (self.current()?, self.ruled_brokers()?, self.partitions()?);
-        let mut notes = [self.notes_needing(Needs::AllTopics, &PARTS), cluster.ignored_rules()?].concat();
+        let mut notes = self.notes_needing(Needs::AllTopics, &PARTS);
+        let leader_canary = if options.leader_canary || options.leader_canary_broker.is_some() {
+            Some(self.leader_canary(options.leader_canary_broker, &[], None)?)
+        } else {
+            // Only a leader canary has a use for a rule whose pod does not exist.
+            notes.extend(cluster.ignored_rules()?);
+            None
+        };
         if current.topics.iter().any(|topic| topic.partial)
             || notes.iter().any(|note| note.code == NoteCode::PartitionsMissing)
         {
@@ -94,11 +106,15 @@ impl ClusterModel<'_> {
             allow_downtime,
             is_partial,
             max_exposure_percent,
+            leader_canary: leader_canary.as_ref(),
         };
         let mut order = cluster.judged(|judge| {
             let mut options = options.order(self.min_isr);
             // A canary broker must not come last, even if it is the active controller.
-            let canaries = canary_brokers(judge, options.pods.as_deref());
+            let canaries = match &leader_canary {
+                Some(canary) => [canary.broker].into(),
+                None => canary_brokers(judge, options.pods.as_deref()),
+            };
             let leader = safeguards.quorum.and_then(|quorum| quorum.leader);
             options.controller = options.controller.or(leader.filter(|id| !canaries.contains(id)));
             analysis::rollout::rollout(current, judge, &options, safeguards)
@@ -158,6 +174,10 @@ adapter! {
         pub allow_downtime: bool = false => options.allow_downtime,
         /// The highest acceptable share of partitions with a replica on the canary pod. More is an error.
         pub max_exposure_percent: Option<u32> = None => options.max_exposure_percent,
+        /// Whether to start with one broker that leads only canary partitions.
+        pub leader_canary: bool = false => options.leader_canary,
+        /// The broker of the leader canary. This implies `leader_canary`.
+        pub leader_canary_broker: Option<BrokerId> = None => options.leader_canary_broker,
     }
 
     /// Creates a request for the order with the fewest steps.
@@ -193,9 +213,19 @@ fn pods_from(field: &Field<'_>, reading: &mut Reading<'_>) -> Result<Vec<String>
 /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
 pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
     let analysis::RolloutOptions { min_isr, rule, margin, at_once, ref pods, controller } = request.options;
-    let RolloutRequest { allow_downtime, max_exposure_percent, .. } = *request;
+    let RolloutRequest { allow_downtime, max_exposure_percent, leader_canary, leader_canary_broker, .. } =
+        *request;
     let pod_order = pods.clone();
-    let options =
-        RolloutOptions { rule, margin, at_once, pod_order, controller, allow_downtime, max_exposure_percent };
+    let options = RolloutOptions {
+        rule,
+        margin,
+        at_once,
+        pod_order,
+        controller,
+        allow_downtime,
+        max_exposure_percent,
+        leader_canary,
+        leader_canary_broker,
+    };
     request.facts().model().with_min_insync_replicas(min_isr).rollout(&options)
 }

@@ -74,6 +74,13 @@ const FIELDS: &[Declared] = fields! {
     leader_epochs: "leaderEpochs",
 };
 
+const LEADER_CANARY: &[Declared] = fields! {
+    /// Whether the canary is one broker that leads only canary partitions, in place of a pod. It needs `inspectsBrokers`.
+    leader_canary: "flag",
+    /// The broker of the leader canary. This implies `leaderCanary`.
+    leader_canary_broker: "integer",
+};
+
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "a deployStep request",
     groups: &[
@@ -87,6 +94,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         offsets::DISREGARD,
         inspections::FIELDS,
         TOPIC_OVERRIDES,
+        LEADER_CANARY,
     ],
     required: &["cluster", "now", "build"],
 };
@@ -155,6 +163,8 @@ impl DeployRequest {
                 inspections: inspections_from(&object)?,
                 accept_changes: accepted_from(&object)?,
                 topic_overrides: overrides_from(&object)?,
+                leader_canary: object.flag_or("leaderCanary", false)?,
+                leader_canary_broker: object.optional_id("leaderCanaryBroker")?,
             })
         })
     }

@@ -7,6 +7,7 @@
 
 mod build;
 pub(super) mod cluster;
+mod leader_canary;
 pub(super) mod load;
 pub(super) mod new_brokers;
 pub(super) mod options;

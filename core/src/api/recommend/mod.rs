@@ -18,7 +18,7 @@ use crate::{
     error::{Error, ErrorCode, are, named},
     formats::exemptions_from,
     limits::MAX_NAME_BYTES,
-    placement::{DEFAULT_CANARY_POD, Exemptions, IsolationRule},
+    placement::{DEFAULT_CANARY_POD, Exemptions, IsolationRule, Matcher},
     planning::recommend::{
         current,
         result::Recommendation,
@@ -88,11 +88,15 @@ impl ClusterModel<'_> {
     /// copied, the brokers set aside, coverage and a spare broker. A pod and rule that the cluster already has come first if
     /// they work. A cluster without topics gets a pod for those to come.
     ///
+    /// The result also has a leader canary, which needs no pod, and says which of the two is advised.
+    ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or topics as input, for a cluster with several rules, or for a required broker
     /// that is down, retiring or also excluded; `BROKER_ID_NOT_REGISTERED` for an unknown broker.
     pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
         let mut found = self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)?;
+        found.leader_canary =
+            self.leader_canary(None, &options.exclude, Some(&self.matcher_of(options)?)).ok();
         found.summarize(self.write_rates());
         // `fine` promises that `apply` accepts the plan, that no disk can overflow, and that the pod has no doubtful broker.
         let of_first = found.choices.iter().take(1).flat_map(|choice| &choice.findings);
@@ -113,8 +117,7 @@ impl ClusterModel<'_> {
         let default_pod =
             rule.map_or(if is_declared { DEFAULT_CANARY_POD } else { "canary" }, |rule| &rule.pod);
         let pod = options.pod.as_deref().unwrap_or(default_pod);
-        let exemptions =
-            options.exempt.clone().unwrap_or_else(|| self.default_exemptions(rule, &options.also_exempt));
+        let exemptions = self.exemptions(rule, options);
         let max_exposure_percent = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
         let setup = trial::Setup { pod, exemptions: &exemptions, max_disk_percent: options.max_disk_percent };
         let Outcome { mut found, additions } = ruled.judged(|judge| {
@@ -216,7 +219,20 @@ impl ClusterModel<'_> {
         }
     }
 
-    fn default_exemptions(&self, rule: Option<&IsolationRule>, more: &Exemptions) -> Exemptions {
+    /// Returns the canary partitions of the leader canary. Its interval is longer than usual only to keep the limit.
+    fn matcher_of(&self, options: &RecommendOptions) -> Result<Matcher, Error> {
+        let rule = self.only_rule()?;
+        let limit = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
+        let interval = options.interval.or(rule.and_then(|rule| rule.matcher.every()));
+        let interval = interval.unwrap_or(100_u32.div_ceil(limit.clamp(1, DEFAULT_EXPOSURE_PERCENT)));
+        Ok(Matcher::interval(interval).with_exemptions(self.exemptions(rule, options)))
+    }
+
+    fn exemptions(&self, rule: Option<&IsolationRule>, options: &RecommendOptions) -> Exemptions {
+        if let Some(exempt) = &options.exempt {
+            return exempt.clone();
+        }
+        let more = &options.also_exempt;
         let none = Exemptions::NONE;
         let given = rule.map_or(&none, |rule| rule.matcher.exemptions());
         let listed = self.topics().into_iter().flat_map(|state| &state.topics);

@@ -8,6 +8,8 @@ use super::{
     deployment::{Deployment, Member, MemberState},
     evidence::{coordinators_outside, is_unprobed, probing},
     inventory::Inventory,
+    leader_canary::{choose, released_seconds},
+    probation::{Probation, ProbationPhase},
     request::DeployRequest,
     result::DeployStep,
     signs::{missing_facts, order},
@@ -15,13 +17,14 @@ use super::{
 };
 use crate::{
     analysis::{
-        Finding, FindingCode, InputFindings, Judge, Rollout, Severity, brokers_by_pod, canary_brokers,
-        ignored_rules, unknown_name,
+        Finding, FindingCode, InputFindings, Judge, LeaderCanary, Rollout, Severity, brokers_by_pod,
+        canary_brokers, ignored_rules, unknown_name,
     },
     cluster::BrokerId,
-    error::{Error, are, count_of, named},
+    error::{Error, ErrorCode, are, count_of, named},
     execute::{StepStatus, observed::Observed},
     sorting::OrderBy as _,
+    spelling::Name,
 };
 
 pub(super) fn digest(build: &str) -> String {
@@ -36,12 +39,14 @@ pub(super) fn begin(
 ) -> Result<DeployStep, Error> {
     let ruled = observed.labelled(request.rules.as_ref())?;
     ruled.judged(|judge| {
-        let mut rollout = order(request, observed.state, judge, Some(request.pod_order.clone()))?;
+        let canary = leader_canary(request, observed, judge, earlier)?;
+        let mut rollout = order(request, observed.state, judge, Some(request.pod_order.clone()), canary.as_ref())?;
         let brokers = members(request, judge, &rollout);
         let mut findings = core::mem::take(&mut rollout.findings);
         for finding in &mut findings {
             let is_error = match finding.code {
-                FindingCode::QuorumInPod => !request.allow_uncontained,
+                FindingCode::NoIsolatedPartition if finding.severity == Severity::Info => false,
+                FindingCode::QuorumInPod | FindingCode::NoIsolatedPartition | FindingCode::HandBackUnavailable => !request.allow_uncontained,
                 FindingCode::IsolationBroken => false,
                 // Half a deployment is worse than none.
                 _ => !rollout.waiting.is_empty(),
@@ -53,14 +58,27 @@ pub(super) fn begin(
         findings.extend(observed.overruled(&ruled, request.ignore_cluster_rule));
         findings.extend(risks(request, observed, judge, &brokers));
         findings.extend(without_hand_back(observed, judge, &brokers));
-        findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
+        if canary.is_none() {
+            // A leader canary needs only the rule's interval and exemptions, and not its pod.
+            ignored_rules(judge, &mut findings);
+            findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
+        }
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut findings);
         let mut deployment = new_deployment(request, observed, brokers, earlier);
+        deployment.probation = canary.as_ref().map(|it| Probation::new(it, ProbationPhase::Planned));
         findings.extend(adopt_suspects(&mut deployment, observed, request.retry));
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);
         let mut message = if canaries.is_empty() {
             format!("restart {count}")
+        } else if canary.is_some() {
+            format!(
+                "restart {count}, and before the others watch {} for {} s as a leader canary and for {} s with its \
+                 usual share",
+                named(&canaries),
+                request.soak(),
+                released_seconds(request)
+            )
         } else {
             format!(
                 "restart {count}, and watch {} for {} s before the others",
@@ -81,13 +99,39 @@ pub(super) fn begin(
             message += "; compare the applications' traffic on both builds";
         }
         let probing = probing(request, observed, &deployment);
-        findings.extend(probing.as_ref().and_then(|work| coordinators_outside(work, &canaries)));
+        let name = if canary.is_some() { "the leader canary" } else { "the canary pod" };
+        // A leader canary that an earlier deployment has handed back gets its coordinators again after the soak.
+        if canary.is_none() || deployment.reordered.is_empty() {
+            findings.extend(probing.as_ref().and_then(|work| coordinators_outside(work, &canaries, name)));
+        }
         let step = DeployStep::checked(message, findings);
         let remaining = deployment.ids(|_| true);
         let probing = probing.filter(|_| step.status == StepStatus::Confirm);
         let journal = (step.status == StepStatus::Confirm).then(|| deployment.into());
-        Ok(DeployStep { steps: rollout.steps, remaining, journal, probing, ..step })
+        Ok(DeployStep { steps: rollout.steps, remaining, journal, probing, leader_canary: canary, ..step })
     })
+}
+
+/// Returns the leader canary, if one is asked for.
+fn leader_canary(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    judge: &Judge<'_>,
+    earlier: Option<&Deployment>,
+) -> Result<Option<LeaderCanary>, Error> {
+    if !request.wants_leader_canary() {
+        return Ok(None);
+    }
+    if !request.inspects_brokers {
+        let field = Name("leaderCanary");
+        let message = format!("{field} needs {}, because it reorders replicas", Name("inspectsBrokers"));
+        return Err(Error::new(ErrorCode::InvalidRequest, message).with_field(field));
+    }
+    let earlier = earlier.filter(|it| it.cluster_id == request.cluster.cluster_id);
+    // A broker that still has a failed build is the first to need the next one.
+    let failed = earlier.filter(|it| it.state.has_failed()).map(|it| it.ids(|member| member.touched));
+    let failed = failed.into_iter().flatten().find(|id| judge.is_active(*id));
+    choose(request, observed, judge, request.leader_canary_broker.or(failed), earlier).map(Some)
 }
 
 fn new_deployment(
@@ -132,11 +176,16 @@ fn new_deployment(
         upcoming: Vec::new(),
         reordered: earlier.map(|it| it.reordered.clone()).unwrap_or_default(),
         inventory: Inventory::of(observed.state),
+        probation: None,
+        outage: None,
     }
 }
 
 fn members(request: &DeployRequest, judge: &Judge<'_>, rollout: &Rollout) -> Vec<Member> {
-    let canaries = canary_brokers(judge, Some(&request.pod_order));
+    let canaries = match &rollout.leader_canary {
+        Some(canary) => [canary.broker].into(),
+        None => canary_brokers(judge, Some(&request.pod_order)),
+    };
     let live = rollout.steps.iter().flat_map(|step| &step.brokers).map(|id| (*id, MemberState::Pending));
     let others = rollout.down.iter().chain(rollout.waiting.iter().map(|waiting| &waiting.broker));
     let member = |(id, state)| {
@@ -156,7 +205,6 @@ fn risks(
     members: &[Member],
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
-    ignored_rules(judge, &mut findings);
     let mut add = |code, severity, message: String| findings.push(Finding::new(code, severity, message));
     let pods = brokers_by_pod(judge.cluster().brokers());
     for name in request.pod_order.iter().filter(|name| !pods.iter().any(|pod| pod.name == Some(name))) {
@@ -223,8 +271,8 @@ fn uncontained(
     let is_canary = |id: &i32| members.iter().any(|member| member.canary && member.id == *id);
     if !members.iter().any(|member| member.canary) {
         let needs_canary = request.soak_seconds.is_some() || request.has_check || request.canary_only;
-        let message = "there is no canary pod, so the build is not watched before it reaches every broker; give the \
-                       pods and the canary rule";
+        let message = "there is no canary pod, so the build is not watched before it reaches every broker; use a \
+                       leader canary, which needs no pod, or give the pods and the canary rule";
         let severity = severity(needs_canary || !request.allow_uncontained);
         return is_complete.then(|| Finding::new(FindingCode::CanaryNotDeployed, severity, message));
     }

@@ -75,15 +75,24 @@ impl Deployment {
 
     /// Has the brokers that were handed back compared again, because they may have lost records while no driver ran.
     pub(super) fn note_resumed(&mut self, now: u64) {
+        let displaced = self.displaced();
         let Some(history) = &mut self.history else { return };
         for entry in self.reordered.values_mut().flat_map(|it| it.values_mut()) {
             entry.tries = 0;
-            if let Some(id) =
-                entry.displaced().filter(|id| history.restart_of(*id) == Some(Restart::Compared))
-            {
+        }
+        for id in displaced {
+            if history.restart_of(id) == Some(Restart::Compared) {
                 history.set_restart(id, Restart::Due { since: now });
             }
         }
+    }
+
+    /// Returns whether a broker's configs or replicas endanger data.
+    pub(super) fn knows_danger(&self) -> bool {
+        self.history.as_ref().is_some_and(|history| {
+            !history.brokers_with_losses().is_empty()
+                || self.brokers.iter().any(|it| history.is_endangering(it.id))
+        })
     }
 
     /// Has the suspect brokers compared once more, because the user may have repaired them by hand. They stay at the end

@@ -5,8 +5,9 @@ use core::ops::Not;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    handed_back::Reordered,
+    handed_back::{Reorder, Reordered},
     inventory::Inventory,
+    probation::{Probation, ProbationPhase},
     state::{Stage, State},
 };
 use crate::{
@@ -15,6 +16,7 @@ use crate::{
         ActionKind, ClusterAction, ProbeVerdict, inspection::history::History, observed::Baseline,
         probe::traffic::baseline::Measured,
     },
+    state::{PartitionState, TopicState},
 };
 
 pub(super) struct Deployment {
@@ -51,6 +53,18 @@ pub(super) struct Deployment {
     pub(super) reordered: Reordered,
     /// The topics that it began with.
     pub(super) inventory: Inventory,
+    /// The leader canary, if it has one in place of a pod.
+    pub(super) probation: Option<Probation>,
+    pub(super) outage: Option<Outage>,
+}
+
+/// The failure of brokers with the old build during a soak. Changing this type changes the journal's format.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct Outage {
+    /// Sorted by id.
+    pub(super) brokers: Vec<BrokerId>,
+    pub(super) is_over: bool,
 }
 
 /// A broker of the deployment. Changing this type changes the journal's format.
@@ -127,6 +141,40 @@ impl Deployment {
         !self.state.is_undoing()
             && !self.state.is_promoted()
             && !self.next().is_some_and(|member| member.canary)
+    }
+
+    /// Returns whether it has a leader canary that has not passed the soak.
+    pub(super) fn is_restricted(&self) -> bool {
+        self.probation.as_ref().is_some_and(|it| it.phase != ProbationPhase::Released)
+    }
+
+    /// Returns a partition's replicas in the order that they would have without the deployment.
+    pub(super) fn original_order<'a>(
+        &'a self,
+        topic: &TopicState,
+        now: &'a PartitionState,
+    ) -> &'a [BrokerId] {
+        let entry = self.reordered.get(&topic.name).and_then(|it| it.get(&now.partition));
+        entry.filter(|it| it.describes(topic, now)).map_or(&now.replicas, |it| &it.original)
+    }
+
+    /// Returns the brokers that a hand-back has taken a partition from, once for each. What a leader canary gives up
+    /// anyway does not count.
+    pub(super) fn displaced(&self) -> Vec<BrokerId> {
+        let probation = self.probation.as_ref().filter(|_| self.is_restricted());
+        let displaced = |topic: &str, partition: i32, entry: &Reorder| {
+            let due = match probation {
+                Some(it) if it.is_chosen(topic, partition) => it.broker,
+                Some(_) => return None,
+                None => *entry.original.first()?,
+            };
+            (entry.latest().first() != Some(&due)).then_some(due)
+        };
+        let mut ids = Vec::new();
+        for (topic, entries) in &self.reordered {
+            ids.extend(entries.iter().filter_map(|(partition, entry)| displaced(topic, *partition, entry)));
+        }
+        ids
     }
 
     /// Starts the clock and the checks of the current stage.

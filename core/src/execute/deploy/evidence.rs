@@ -8,8 +8,10 @@ use alloc::{
 };
 
 use super::{
+    bystanders::is_disturbed,
     deployment::{Deployment, Member},
     experiment::experiment,
+    leader_canary::assign_traffic,
     request::DeployRequest,
     trust::Trusts,
     turn::Turn,
@@ -24,11 +26,12 @@ use crate::{
         probe::{
             coordinators::{feature_targets, lacks_coordinators},
             memory::Memory,
-            topic::is_clear_of,
+            topic::{Apart, is_clear_of},
             trial::{Builds, Phase, Trial},
         },
     },
     sorting::CollectByInsertion as _,
+    state::{PartitionState, TopicState},
     value::brief,
 };
 
@@ -43,11 +46,12 @@ pub(super) fn probing(
 ) -> Option<ProbeWork> {
     let pods: BTreeMap<BrokerId, Option<&str>> =
         deployment.brokers.iter().map(|member| (member.id, member.pod.as_deref())).collect_by_insertion();
-    let group_of = |id| (pods.get(&id).copied().flatten(), false);
+    let apart = apart(deployment, observed);
+    let group_of = |id| (pods.get(&id).copied().flatten().filter(|_| apart.is_none()), false);
     if !request.has_probe || deployment.state.is_undoing() {
         return None;
     }
-    let mut work = ProbeWork::new(&request.cluster, observed, &request.thresholds, group_of, |id| {
+    let mut work = ProbeWork::new(&request.cluster, observed, &request.thresholds, group_of, apart, |id| {
         pods.contains_key(&id)
     });
     if request.tests_features {
@@ -59,6 +63,15 @@ pub(super) fn probing(
             feature_targets(observed, ids, |id| old.contains(&id), |id| new.contains(&id), "deploy");
     }
     Some(work)
+}
+
+/// Returns the place of a leader canary in the probe's topic.
+fn apart(deployment: &Deployment, observed: &Observed<'_>) -> Option<Apart> {
+    let broker = deployment.probation.as_ref()?.broker;
+    let others = deployment.ids(|it| it.id != broker && !is_unprobed(observed, it.id));
+    // A broker that was down from the start has no partition.
+    let follows = others.into_iter().find(|id| deployment.baseline.was_live(*id))?;
+    Some(Apart { broker, follows })
 }
 
 const fn is_watching(request: &DeployRequest, deployment: &Deployment) -> bool {
@@ -76,8 +89,15 @@ pub(super) fn watching(
     if canaries.is_empty() {
         canaries.extend(deployment.brokers.first().map(|member| member.id));
     }
+    let is_own = |topic: &TopicState, now: &PartitionState| match &deployment.probation {
+        Some(it) => {
+            it.is_chosen(&topic.name, now.partition)
+                || deployment.original_order(topic, now).first() == Some(&it.broker)
+        }
+        None => now.replicas.first().is_some_and(|id| canaries.binary_search(id).is_ok()),
+    };
     is_watching(request, deployment)
-        .then(|| memory.traffic.plan(observed, deployment.traffic.as_ref(), &canaries))
+        .then(|| memory.traffic.plan(observed, deployment.traffic.as_ref(), &is_own))
 }
 
 /// Returns whether a broker cannot get a partition of the probe's topic.
@@ -113,7 +133,7 @@ pub(super) fn assess(
         new: new.map(|member| (member.id, member.serving_since.map_or(u64::MAX, millis))).collect(),
         old: Some(deployment.ids(|it| !it.touched && observed.is_live(it.id)).into_iter().collect()),
         calm_millis: match deployment.calm_since {
-            _ if deployment.is_restarting() => u64::MAX,
+            _ if deployment.is_restarting() || is_disturbed(deployment, request, observed) => u64::MAX,
             since => millis(since.unwrap_or(0).saturating_add(1)),
         },
         phase: match deployment.must_soak() && !deployment.is_restarting() && is_leading {
@@ -129,10 +149,16 @@ pub(super) fn assess(
         Some(work) => {
             let samples = counted(request, &builds, work);
             let builds = &probed(request, observed, deployment, &builds, work);
-            Trial { builds, ..trial }.probe(Some(samples.iter().collect()), &work.features, memory)
+            let trial = Trial { builds, ..trial };
+            let mut verdict = trial.probe(Some(samples.iter().collect()), &work.features, memory);
+            if let Some(apart) = apart(deployment, observed) {
+                trial.judge_follower(apart, &samples, memory, &mut verdict);
+            }
+            verdict
         }
     };
     if is_watching(request, deployment) {
+        assign_traffic(deployment, observed);
         // The failed build of an earlier deployment may have stopped some traffic too.
         let is_late = deployment.has_restarted() || deployment.brokers.iter().any(|member| member.is_doubted);
         memory.traffic.take(&request.offsets, &mut deployment.traffic, trial, is_late);
@@ -251,7 +277,7 @@ fn failing_probe(turn: &Turn<'_, '_>) -> Option<String> {
 }
 
 /// Warns if the canary pod cannot test the new build as a coordinator.
-pub(super) fn coordinators_outside(work: &ProbeWork, canaries: &[BrokerId]) -> Option<Finding> {
+pub(super) fn coordinators_outside(work: &ProbeWork, canaries: &[BrokerId], canary: &str) -> Option<Finding> {
     let kinds = match lacks_coordinators(&work.features, canaries) {
         [true, true] => "group or transaction",
         [true, false] => "group",
@@ -259,7 +285,7 @@ pub(super) fn coordinators_outside(work: &ProbeWork, canaries: &[BrokerId]) -> O
         [false, false] => return None,
     };
     let message = format!(
-        "the canary pod has no {kinds} coordinator, so the build's coordinators first run on a stable broker; the \
+        "{canary} has no {kinds} coordinator, so the build's coordinators first run on a stable broker; the \
          deployment waits there until the probe has tested them"
     );
     (!canaries.is_empty())

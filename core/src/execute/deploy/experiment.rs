@@ -84,11 +84,7 @@ pub(super) fn experiment(deployment: &mut Deployment, request: &DeployRequest, e
         }
     } else {
         it.brokers = suspects(deployment, &it.subjects.iter().map(|own| own.broker).collect::<Vec<_>>());
-        it.has_moved |= deployment
-            .reordered
-            .values()
-            .flat_map(|it| it.values())
-            .any(|entry| entry.displaced().is_some_and(|id| it.brokers.contains(&id)));
+        it.has_moved |= deployment.displaced().iter().any(|id| it.brokers.contains(id));
         // A new driver has no readings yet, and so knows of no missing offsets.
         let is_waiting = |own: &&TrafficProblem| is_affected(own) || own.is_unreadable && !has_passed(own);
         let waiting: Vec<TrafficProblem> = it.subjects.iter().filter(is_waiting).cloned().collect();

@@ -32,8 +32,13 @@ impl Turn<'_, '_> {
         }
         // A restart moves leaders too, so the pending changes of leadership come first.
         if self.is_leadership_pending(&[]) {
-            let doing =
-                if is_undoing { "handing leadership to the old build" } else { "restoring the leaders" };
+            let doing = if is_undoing {
+                "handing leadership to the old build"
+            } else if self.deployment.is_restricted() {
+                "reordering replicas for the leader canary"
+            } else {
+                "restoring the leaders"
+            };
             if self.elapsed() < self.gate_deadline() {
                 return Ok(running(doing.into(), Vec::new()));
             }
@@ -60,7 +65,12 @@ impl Turn<'_, '_> {
         if let Some(waiting) = self.obstacle(next)? {
             return Ok(waiting);
         }
-        self.start_safe_brokers(&self.deployment.ids(|member| member.is_pending() && member.pod == next.pod))
+        let candidates =
+            self.deployment.ids(|it| it.is_pending() && it.pod == next.pod && it.canary == next.canary);
+        match self.restrict_leader_canary()? {
+            Some(outcome) => Ok(outcome),
+            None => self.start_safe_brokers(&candidates),
+        }
     }
 
     /// Returns the time limit of a wait that may include measuring the traffic's baseline.
@@ -108,7 +118,7 @@ impl Turn<'_, '_> {
             self.observed.brokers.iter().map(|broker| Broker { pod: pod_of(broker.id), ..broker.clone() });
         let state = self.deployment.inventory.protected(self.observed.state);
         let rollout = RuledCluster::new(Cluster::new(brokers.collect())?)
-            .judged(|judge| order(self.request, &state, judge, None))?;
+            .judged(|judge| order(self.request, &state, judge, None, None))?;
         let includes_candidate = |ids: &[BrokerId]| ids.iter().any(|id| candidates.contains(id));
         if let Some(step) = rollout.steps.iter().find(|step| includes_candidate(&step.brokers)) {
             let mut ids = step.brokers.clone();
@@ -138,10 +148,14 @@ impl Turn<'_, '_> {
 
     /// Returns the worst finding about what the build can reach now. New topics may have broken the isolation.
     pub(super) fn exposure(&self) -> Result<Option<Finding>, Error> {
+        // A leader canary gets no new partitions.
+        if self.deployment.probation.is_some() {
+            return Ok(None);
+        }
         let (request, observed) = (self.request, self.observed);
         let ruled = observed.labelled(request.rules.as_ref())?;
-        let rollout =
-            ruled.judged(|judge| order(request, observed.state, judge, Some(request.pod_order.clone())))?;
+        let rollout = ruled
+            .judged(|judge| order(request, observed.state, judge, Some(request.pod_order.clone()), None))?;
         let of = |code| rollout.findings.iter().find(|finding| finding.code == code).cloned();
         Ok(of(FindingCode::ExposureTooHigh).or_else(|| of(FindingCode::IsolationBroken)))
     }

@@ -7,7 +7,7 @@ use super::{
     leadership::Leadership,
     result::{DeployStep, HandBack},
     signs::choose_witnesses,
-    trust::{Trusts, suspects},
+    trust::{Trust, Trusts, suspects},
 };
 use crate::{
     cluster::BrokerId,
@@ -39,6 +39,9 @@ pub(super) fn hand_back(
         let mut is_exposed = false;
         for id in now.replicas.iter().copied().filter(|id| trusts.is_limited(*id)) {
             let trust = trusts.of(&topic.name, now.partition, id);
+            if trust == Trust::Restricted {
+                continue;
+            }
             // Kafka's automatic election chooses the first replica.
             let leads =
                 trust.is_lasting() && (now.leader == Leader::Broker(id) || now.replicas.first() == Some(&id));

@@ -33,18 +33,14 @@ impl Reorder {
         self.tries == 0 || self.tries >= MAX_TRIES
     }
 
-    /// Returns the original preferred leader, if another has taken its place.
-    pub(super) fn displaced(&self) -> Option<BrokerId> {
-        self.original.first().copied().filter(|id| self.latest().first() != Some(id))
-    }
-
     pub(super) fn latest(&self) -> &[BrokerId] {
         self.sent.last().unwrap_or(&self.original)
     }
 
-    /// Returns whether this entry still describes the partition.
+    /// Returns whether this entry still describes the partition, or the target of its reassignment.
     pub(super) fn describes(&self, topic: &TopicState, now: &PartitionState) -> bool {
-        self.topic_id == topic.id && (self.original == now.replicas || self.sent.contains(&now.replicas))
+        let target = now.target();
+        self.topic_id == topic.id && self.sent.iter().chain([&self.original]).any(|order| **order == *target)
     }
 }
 

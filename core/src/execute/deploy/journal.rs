@@ -5,9 +5,10 @@ use core::ops::Not;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    deployment::{Deployment, Member},
+    deployment::{Deployment, Member, Outage},
     handed_back::{Experiment, Reordered},
     inventory::Inventory,
+    probation::Probation,
     state::{Ending, Position, Stage, State, Undo, UndoCause, UndoStage},
 };
 use crate::{
@@ -20,8 +21,10 @@ use crate::{
 
 /// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
 /// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1. Version 4 lacks `history` and the
-/// fields after it, and `isDoubted`. Version 5 lacks `id`.
-const VERSION: u32 = 6;
+/// fields after it, and `isDoubted`. Version 5 lacks `id`, and version 6 the fields after it.
+const VERSION: u32 = 7;
+/// The version of a journal that has none of the latest fields, so that the previous release can still read it.
+const PLAIN_VERSION: u32 = 6;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
@@ -70,6 +73,10 @@ struct Stored {
     inventory: Inventory,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     id: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    leader_canary: Option<Probation>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    outage: Option<Outage>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -166,6 +173,8 @@ impl From<&DeployJournal> for Deployment {
             upcoming: stored.upcoming,
             reordered: stored.reordered,
             inventory: stored.inventory,
+            probation: stored.leader_canary,
+            outage: stored.outage,
         }
     }
 }
@@ -173,8 +182,9 @@ impl From<&DeployJournal> for Deployment {
 impl From<Deployment> for DeployJournal {
     fn from(deployment: Deployment) -> Self {
         let state = deployment.state;
+        let is_plain = deployment.probation.is_none() && deployment.outage.is_none();
         Self(Stored {
-            podstripe_deploy: VERSION,
+            podstripe_deploy: if is_plain { PLAIN_VERSION } else { VERSION },
             stage: stored_stage(&state),
             promoted: state.is_promoted(),
             undoing: state.undo().map(|undo| undo.cause.clone()),
@@ -199,6 +209,8 @@ impl From<Deployment> for DeployJournal {
             reordered: deployment.reordered,
             inventory: deployment.inventory,
             id: Some(deployment.journal_id),
+            leader_canary: deployment.probation,
+            outage: deployment.outage,
         })
     }
 }

@@ -7,6 +7,8 @@
 //! 3. Every list gets its original order back, whenever the driver is killed.
 //! 4. A partition that someone else changes is theirs. While it moves it is left alone, and its new list is the original.
 //!    While the reassignments cannot be listed, any partition may be moving, so no list is changed.
+//! 5. A leader canary is first in the lists that are chosen for it, and last in all others. A soak is long, so this goal
+//!    comes before the fourth: if a move would let that broker lead, its target is reordered and keeps its members.
 //!
 //! The wanted order is a function of the original order and of the [`Trust`] in each replica. Every step compares it with
 //! the cluster, so handing back and restoring are the same operation.
@@ -90,13 +92,13 @@ impl<'a> Leadership<'a> {
             for now in &topic.partitions {
                 let entry = entries.and_then(|it| it.get(&now.partition));
                 let may_be_moving = hides_moves && entry.is_some_and(|it| !it.describes(topic, now));
-                if now.is_moving() || may_be_moving {
+                let place = Place { topic, now, deployment, observed, trusts: &trusts };
+                if may_be_moving || now.is_moving() && !place.reorders_move(entry) {
                     found.kept.extend(entry.map(|it| (topic.name.as_str(), now.partition, it.clone())));
                 } else if entry.is_some()
                     || now.replicas.iter().any(|id| trusts.is_limited(*id))
                     || now.replicas.first().is_some_and(|id| electing.contains(id))
                 {
-                    let place = Place { topic, now, observed, trusts: &trusts };
                     place.compare(entry.filter(|it| it.describes(topic, now)), electing, &mut found);
                 }
             }
@@ -142,7 +144,9 @@ impl<'a> Leadership<'a> {
             for member in &mut deployment.brokers {
                 let is_witness =
                     member.witness.as_ref().is_some_and(|(name, id)| name == topic && *id == partition);
-                if is_witness && entry.latest().first() != Some(&member.id) {
+                let is_returned =
+                    elects && deployment.probation.as_ref().is_some_and(|it| it.broker == member.id);
+                if is_witness && (entry.latest().first() != Some(&member.id) || is_returned) {
                     (member.witness, member.epoch) = (None, None);
                 }
             }
@@ -166,26 +170,41 @@ pub(super) fn forget_restored(deployment: &mut Deployment, observed: &Observed<'
     Leadership::new(deployment, observed, &[]).commit(deployment, observed);
 }
 
-/// One partition that is not being reassigned.
+/// One partition.
 struct Place<'p, 'a> {
     topic: &'a TopicState,
     now: &'a PartitionState,
+    deployment: &'p Deployment,
     observed: &'p Observed<'a>,
     trusts: &'p Trusts<'p>,
 }
 
 impl<'a> Place<'_, 'a> {
+    /// Returns whether the target of its reassignment must be reordered for a leader canary, or already has been.
+    fn reorders_move(&self, stored: Option<&Reorder>) -> bool {
+        let Self { topic, now, .. } = *self;
+        let Some(broker) = self.deployment.probation.as_ref().map(|it| it.broker) else { return false };
+        let leads = now.leader == Leader::Broker(broker) || now.replicas.first() == Some(&broker);
+        leads && self.trusts.of(&topic.name, now.partition, broker).is_lasting()
+            || stored.is_some_and(|it| it.describes(topic, now))
+    }
+
     /// Adds the order and the election that the partition needs, or else keeps its entry while it is not restored.
     fn compare(&self, stored: Option<&Reorder>, electing: &[BrokerId], found: &mut Leadership<'a>) {
-        let Self { topic, now, observed, trusts } = *self;
+        let Self { topic, now, deployment, observed, trusts } = *self;
+        let target = now.target();
         let trust_in = |id| trusts.of(&topic.name, now.partition, id);
         let mut entry = stored.cloned().unwrap_or_else(|| Reorder {
             topic_id: topic.id.clone(),
-            original: now.replicas.clone(),
+            original: target.to_vec(),
             sent: Vec::new(),
             tries: 0,
         });
-        let order = wanted_order(&entry.original, now, &trust_in);
+        let chosen = trusts.chosen_leader(&topic.name, now.partition).filter(|id| target.contains(id));
+        let mut order = wanted_order(&entry.original, now, &trust_in);
+        if chosen.is_some() {
+            order.order_by_key(|id| Some(*id) != chosen);
+        }
         // A new order is requested even if the snapshot shows it, because the snapshot may predate the previous request.
         let is_new = order != entry.latest();
         if is_new {
@@ -202,9 +221,12 @@ impl<'a> Place<'_, 'a> {
         let is_urgent = rank(&order) < leader;
         let is_owed = rank(&order) == 0
             && (order.first().is_some_and(|id| electing.contains(id))
+                // During its restart, an election would hide that it has stopped.
+                || chosen.is_some() && !deployment.is_restarting()
                 || !entry.sent.is_empty() && order == entry.original && trusts.elects_on_restoring());
-        let needs_election = (is_urgent || is_owed) && is_electable(now, &order, |id| observed.is_live(id));
-        let reorders = is_new || order != now.replicas;
+        let needs_election = (is_urgent || is_owed)
+            && is_electable(now, &[&order[..], &now.removing].concat(), |id| observed.is_live(id));
+        let reorders = is_new || order != *target;
         if reorders || needs_election {
             // If Kafka rejects the new order, the election goes to the first replica of the old one.
             let elects = needs_election && rank(&now.replicas) <= leader;

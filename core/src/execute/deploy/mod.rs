@@ -1,4 +1,4 @@
-//! Restarts brokers with a new build, canary pod first.
+//! Restarts brokers with a new build, canary first. The canary is a pod, or one broker that leads only a few partitions.
 //!
 //! Start with `transitions`, which has the tables of states and events. `step` applies the operator's intent, and then
 //! runs the stages in `gate`, `restart` and `watch`. While the cluster cannot be read, `unreadable` takes their place.
@@ -8,9 +8,11 @@
 //! leads nothing, the driver's report of its return also counts. An undo without a readable cluster has to assume it.
 //!
 //! Who leads is independent of the stage. `trust` ranks the replicas, from the `comparison` of each broker with its former
-//! self, the `experiment` and a failure. In every step, `leadership` returns the actions that make the cluster follow.
+//! self, the `experiment`, the `leader_canary` and a failure. In every step,
+//! `leadership` returns the actions that make the cluster follow.
 
 mod begin;
+mod bystanders;
 mod comparison;
 mod demotions;
 mod deployment;
@@ -21,7 +23,9 @@ mod hand_back;
 mod handed_back;
 mod inventory;
 pub(super) mod journal;
+mod leader_canary;
 mod leadership;
+mod probation;
 pub(super) mod request;
 mod restart;
 mod restore;

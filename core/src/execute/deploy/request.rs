@@ -1,13 +1,13 @@
 //! The input of one step of a deployment.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeMap, string::String, vec::Vec};
 
 use super::journal::DeployJournal;
 use crate::{
     cluster::BrokerId,
     execute::{Inspection, OffsetReading, ProbeMemory, ProbeSample, ProbeThresholds},
     planning::ruled_cluster::RuledCluster,
-    state::Snapshot,
+    state::{Quorum, Snapshot},
 };
 
 /// Request for [`deploy_step`](crate::api::deploy_step). Give the same options in every call.
@@ -69,7 +69,7 @@ pub struct DeployRequest {
     pub canary_only: bool,
     /// Whether to deploy although the canary pod cannot contain a bad build.
     pub allow_uncontained: bool,
-    /// The highest acceptable share of partitions with a replica on the canary pod.
+    /// The highest acceptable share of partitions with a replica on the canary pod, or that a leader canary leads.
     pub max_exposure_percent: Option<u32>,
     /// The brokers' host names, for the commands.
     pub hosts: BTreeMap<BrokerId, String>,
@@ -99,6 +99,11 @@ pub struct DeployRequest {
     /// The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a topic
     /// that is not listed, a retention that equals some broker's default is taken as inherited.
     pub topic_overrides: BTreeMap<String, Vec<String>>,
+    /// Whether the canary is one broker that leads only canary partitions, in place of a pod. It needs `inspects_brokers`.
+    /// The interval and the exemptions are those of `rules`, whose pod need not exist. The default interval is 10.
+    pub leader_canary: bool,
+    /// The broker of the leader canary. This implies `leader_canary`.
+    pub leader_canary_broker: Option<BrokerId>,
 }
 
 impl DeployRequest {
@@ -147,7 +152,19 @@ impl DeployRequest {
             inspections: Vec::new(),
             accept_changes: Vec::new(),
             topic_overrides: BTreeMap::new(),
+            leader_canary: false,
+            leader_canary_broker: None,
         }
+    }
+
+    pub(super) const fn wants_leader_canary(&self) -> bool {
+        self.leader_canary || self.leader_canary_broker.is_some()
+    }
+
+    /// Returns the controller quorum, if the cluster or the user has stated it.
+    pub(super) fn quorum(&self) -> Option<Cow<'_, Quorum>> {
+        let given = || self.voters.clone().map(Quorum::new).map(Cow::Owned);
+        self.cluster.quorum.as_ref().map(Cow::Borrowed).or_else(given)
     }
 
     pub(super) fn soak(&self) -> u64 {

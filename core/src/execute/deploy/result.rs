@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::journal::DeployJournal;
 use crate::{
-    analysis::{Counts, Finding, RolloutStep, Verdict},
+    analysis::{Counts, Finding, LeaderCanary, RolloutStep, Verdict},
     cluster::BrokerId,
     execute::{
         BrokerComparison, ClusterAction, InspectionWork, ProbeMemory, ProbeVerdict, ProbeWork, StepStatus,
@@ -74,6 +74,12 @@ pub struct DeployStep {
     /// Which brokers other plans must not let lead. Pass this text to `lease_step`, which records them in the cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub demotions: Option<String>,
+    /// The leader canary, in the first step. It comes once more before the first restart, chosen by the measured traffic.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub leader_canary: Option<LeaderCanary>,
+    /// Whether the replica lists are reordered for a leader canary that still waits for its usual share.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub is_restricted: bool,
 }
 
 /// The brokers that a deployment keeps from leading.

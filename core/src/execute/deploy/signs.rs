@@ -7,11 +7,11 @@ use super::{
     request::DeployRequest,
 };
 use crate::{
-    analysis::{Judge, Rollout, RolloutOptions, Safeguards, lagging, rollout::rollout},
+    analysis::{Judge, LeaderCanary, Rollout, RolloutOptions, Safeguards, lagging, rollout::rollout},
     cluster::BrokerId,
     error::{Error, count_of, named},
     execute::observed::{Observed, partition},
-    state::{ClusterState, Fact, Leader, PartitionState, Quorum},
+    state::{ClusterState, Fact, Leader, PartitionState},
 };
 
 /// How long a broker may be in the cluster without answering. A load balancer can take a while to notice it.
@@ -35,6 +35,7 @@ pub(super) fn order(
     state: &ClusterState,
     judge: &Judge<'_>,
     pods: Option<Vec<String>>,
+    leader_canary: Option<&LeaderCanary>,
 ) -> Result<Rollout, Error> {
     let options = RolloutOptions {
         margin: request.margin,
@@ -43,10 +44,10 @@ pub(super) fn order(
         ..RolloutOptions::default()
     };
     let max_exposure_percent = request.max_exposure_percent.filter(|_| options.pods.is_some());
-    let given = request.voters.clone().map(Quorum::new);
-    let quorum = request.cluster.quorum.as_ref().or(given.as_ref());
+    let quorum = request.quorum();
     let safeguards = Safeguards {
-        quorum,
+        quorum: quorum.as_deref(),
+        leader_canary,
         allow_downtime: request.allow_downtime,
         is_partial: false,
         max_exposure_percent,
@@ -54,7 +55,8 @@ pub(super) fn order(
     rollout(state, judge, &options, safeguards)
 }
 
-/// Gives each matching broker a partition that it leads as the preferred leader, in its original order, if there is one.
+/// Gives each matching broker a partition that it leads as the preferred leader, if there is one. Its order must be the
+/// original one, unless the partition is chosen for a leader canary.
 pub(super) fn choose_witnesses(
     deployment: &mut Deployment,
     observed: &Observed<'_>,
@@ -62,7 +64,9 @@ pub(super) fn choose_witnesses(
 ) {
     let mut led = BTreeMap::new();
     for (topic, now) in observed.partitions().filter(|(_, now)| !now.is_moving()) {
-        if deployment.reordered.get(&topic.name).is_some_and(|it| it.contains_key(&now.partition)) {
+        let entry = deployment.reordered.get(&topic.name).and_then(|it| it.get(&now.partition));
+        let probation = deployment.probation.as_ref().filter(|it| it.is_chosen(&topic.name, now.partition));
+        if entry.is_some_and(|entry| probation.is_none_or(|it| entry.latest().first() != Some(&it.broker))) {
             continue;
         }
         if let Some(id) = now.replicas.first().filter(|id| now.leader == Leader::Broker(**id)) {

@@ -10,6 +10,7 @@ use super::{
     hand_back::{distrust_failed_build, hand_back, with_leadership},
     handed_back::Reorder,
     leadership::{Leadership, forget_restored},
+    probation::Probation,
     request::DeployRequest,
     restore::restore_order,
     result::DeployStep,
@@ -36,7 +37,8 @@ type View<'a> = Result<Observed<'a>, String>;
 /// pod unless `retry` is set. See [`execute`](crate::execute) for the driver's duties.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST` if the snapshot has no ISR, or no brokers and no reason for that; `CONFLICTING_POD_RULES`.
+/// Returns `INVALID_REQUEST` if the snapshot has no ISR, or no brokers and no reason for that, or if a leader canary is
+/// not possible; `CONFLICTING_POD_RULES`.
 pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
     let stored = request.journal.as_ref().map(Deployment::from);
     let intent = Intent::of(request, stored.as_ref().map(|it| &it.state));
@@ -115,6 +117,12 @@ fn mismatch(
                        or cancel it";
         return Ok(Some(Finding::new(FindingCode::RunUnfinished, Severity::Error, message)));
     }
+    let is_requested = |it: &Probation| request.leader_canary_broker.is_none_or(|id| id == it.broker);
+    if request.wants_leader_canary() && !deployment.probation.as_ref().is_some_and(is_requested) {
+        let message = "the journal holds an unfinished deployment with another canary; resume it with its options, or \
+                       cancel it";
+        return Ok(Some(Finding::new(FindingCode::RunUnfinished, Severity::Error, message)));
+    }
     // An undo is a repair, which no rule prevents.
     let (Some(observed), None) = (observed, deployment.state.undo()) else { return Ok(None) };
     let finding = observed.overruled(&observed.labelled(request.rules.as_ref())?, false);
@@ -127,7 +135,7 @@ fn missing_capability(
     intent: Intent,
     request: &DeployRequest,
 ) -> Option<&'static str> {
-    if deployment.history.is_some() && !request.inspects_brokers {
+    if (deployment.history.is_some() || deployment.is_restricted()) && !request.inspects_brokers {
         return Some("replica lists are reordered, which needs a driver that inspects brokers");
     }
     let needs_undo = match intent {
@@ -300,6 +308,9 @@ fn with_summary(mut step: DeployStep, deployment: Deployment, observed: Option<&
         unconfirmed: deployment.ids(|member| member.touched && !member.confirmed),
         evidence: deployment.evidence.clone().or(step.evidence),
         is_undoing: deployment.state.is_undoing(),
+        is_restricted: deployment.is_restricted()
+            && deployment.state.position().is_some()
+            && !deployment.reordered.is_empty(),
         demotions: Some(demotions),
         journal: Some(deployment.into()),
         ..step

@@ -13,8 +13,8 @@
 //! | `UndoFailed` | starts again | `Undoing` at elect | `Undoing` | `Restoring` |
 //! | `Done`, `Undone` | starts again | starts again | `Undoing` | `Restoring` |
 //!
-//! The last three rows are the endings. `Restoring` counts as its ending, and is skipped if no list is reordered. Resuming
-//! and retrying need the same build, and for an undo also the undo command.
+//! The last three rows are the endings. `Restoring` counts as its ending, and is skipped if no list is reordered and
+//! no broker endangers data. Resuming and retrying need the same build, and for an undo also the undo command.
 //!
 //! # Progress
 //! | Stage | [`Event`] | Next in `Deploying` | Next in `Undoing` |
@@ -30,9 +30,28 @@
 //! | settle | `Settled` | gate | |
 //! | soak | `SoakPassed` | approval | |
 //! | approval | `EvidenceOutdated` | soak, for its final checks only | |
+//! | soak, approval | `BystanderFailed`, `BystanderReturned` | soak, from its start | |
+//! | approval | `CanaryReleased` | elect, from where a leader canary reaches the soak again with its usual share | |
 //! | approval | `Promoted` | gate | |
 //!
-//! # Failures
+//! # Failures and holds
+//! A failure needs evidence against the build. Anything less holds the deployment, which restarts and undoes nothing.
+//!
+//! | Cause | Result | Found in |
+//! |---|---|---|
+//! | A restart, verify or undo command fails, or a restart or election reaches its deadline | failure | `restart` |
+//! | The check command fails or times out | failure | `watch` |
+//! | A broker with the new build drops out, or stays silent | failure | `signs` |
+//! | The probe or the traffic gives a bad verdict | failure | `evidence` |
+//! | An application stops again when the new build leads once more | failure | `experiment` |
+//! | In the soak, a canary broker is out of sync, or health declines although no bystander has failed | failure | `bystanders` |
+//! | In the soak, a bystander fails for the second time | failure | `bystanders` |
+//! | Before the promotion, the cluster cannot be read, and there is an undo command | failure | `unreadable` |
+//! | In the soak, a bystander fails | hold until it is in sync, without checks | `bystanders` |
+//! | An application stops at its first contact with the new build, or its offsets cannot be read | hold, with a hand-back | `evidence`, `experiment` |
+//! | Other traffic from the baseline is missing | hold | `evidence` |
+//! | A broker's configs or replicas endanger data | hold, with a hand-back | `comparison` |
+//!
 //! | State | Event | Next |
 //! |---|---|---|
 //! | `Deploying` | a bad verdict, or a broker that stays silent | `Failing`, which fails once no command runs, or at the deadline |
@@ -47,6 +66,7 @@ use super::{
     deployment::{Deployment, Member, MemberState},
     hand_back::distrust_failed_build,
     leadership::Leadership,
+    probation::ProbationPhase,
     request::DeployRequest,
     result::DeployStep,
     state::{Ending, Position, Stage, State, Undo, UndoCause, UndoStage},
@@ -100,6 +120,11 @@ pub(super) enum Event {
     SoakPassed,
     /// The consent came late, or the evidence has changed since the soak.
     EvidenceOutdated,
+    /// A broker with the old build has failed.
+    BystanderFailed,
+    BystanderReturned,
+    /// A leader canary has passed the soak, and gets its usual share back.
+    CanaryReleased,
     Promoted,
 }
 
@@ -141,10 +166,41 @@ impl Deployment {
                 self.soaked = true;
                 Position::Soak
             }
+            Event::BystanderFailed => Position::Soak,
+            Event::BystanderReturned => {
+                self.end_outage(now);
+                Position::Soak
+            }
+            Event::CanaryReleased => {
+                self.release_canary();
+                Position::Canary(Stage::Elect)
+            }
             Event::Promoted => Position::Promoted(Stage::Gate),
             Event::NoBrokerLeft => return self.enter(State::Ended(Ending::Done), now),
         };
         self.move_to(next, now);
+    }
+
+    fn end_outage(&mut self, now: u64) {
+        if let Some(outage) = &mut self.outage {
+            outage.is_over = true;
+        }
+        self.soaked = false;
+        self.calm_since = Some(now);
+    }
+
+    /// Has a leader canary go through the election again without a command, so that it is judged from the start.
+    fn release_canary(&mut self) {
+        let Some(probation) = &mut self.probation else { return };
+        probation.phase = ProbationPhase::Released;
+        self.soaked = false;
+        if let Some(baseline) = &mut self.traffic {
+            baseline.forget_contacts();
+        }
+        for member in self.brokers.iter_mut().filter(|member| member.canary) {
+            member.state = MemberState::Restarting { exited: true, seen: true };
+            member.serving_since = None;
+        }
     }
 
     /// Records a failure that cannot take effect yet. The deadline of the stage keeps running.
@@ -219,7 +275,8 @@ impl Deployment {
         if self.state.ending().is_none() {
             self.abandon(request.now);
         }
-        if !self.reordered.is_empty()
+        // A replica that was last in its list anyway is not reordered, but must be compared again too.
+        if (!self.reordered.is_empty() || self.knows_danger())
             && let Some(ending) = self.state.ending().cloned()
         {
             self.state = State::Restoring { ending, since: request.now };
@@ -264,6 +321,7 @@ impl Deployment {
         };
         self.enter(next, now);
         self.forget_evidence(now);
+        self.outage = None;
         for member in &mut self.brokers {
             member.witness = None;
             member.epoch = None;

@@ -5,7 +5,10 @@ use alloc::{
     vec::Vec,
 };
 
-use super::deployment::{Deployment, MemberState};
+use super::{
+    deployment::{Deployment, MemberState},
+    probation::{Probation, ProbationPhase},
+};
 use crate::{cluster::BrokerId, execute::inspection::history::History};
 
 /// The best comes first.
@@ -14,6 +17,8 @@ pub(super) enum Trust {
     Old,
     /// It has the new build, and nothing speaks against it.
     New,
+    /// It is on a leader canary, and the partition is not one of those chosen for it.
+    Restricted,
     /// The build has failed, or is the suspect of a hold.
     Doubted,
     /// It has restarted, and has not been compared with its former self.
@@ -47,6 +52,8 @@ pub(super) struct Trusts<'d> {
     with_losses: BTreeSet<BrokerId>,
     /// The brokers that have a replica which may not lead. There are few, and usually none.
     limited: Vec<BrokerId>,
+    /// The leader canary, while it may lead only its chosen partitions.
+    restricted: Option<&'d Probation>,
     is_cancelled: bool,
 }
 
@@ -81,8 +88,10 @@ impl<'d> Trusts<'d> {
         }
         let with_losses = history.map(History::brokers_with_losses).unwrap_or_default();
         let distrusted = brokers.iter().filter(|(_, trust)| !trust.may_lead()).map(|(id, _)| id);
-        let limited = distrusted.chain(&with_losses).copied().collect();
-        Self { history, brokers, with_losses, limited, is_cancelled }
+        let restricted = deployment.probation.as_ref().filter(|it| !is_cancelled && applies(it, deployment));
+        let limited =
+            distrusted.chain(&with_losses).chain(restricted.map(|it| &it.broker)).copied().collect();
+        Self { history, brokers, with_losses, limited, restricted, is_cancelled }
     }
 
     pub(super) fn of_broker(&self, broker: BrokerId) -> Trust {
@@ -91,7 +100,19 @@ impl<'d> Trusts<'d> {
 
     pub(super) fn of(&self, topic: &str, partition: i32, broker: BrokerId) -> Trust {
         let has_lost = |it: &History| self.has_losses(broker) && it.has_lost(topic, partition, broker);
-        if self.history.is_some_and(has_lost) { Trust::Lost } else { self.of_broker(broker) }
+        if self.history.is_some_and(has_lost) {
+            return Trust::Lost;
+        }
+        let trust = self.of_broker(broker);
+        let is_restricted =
+            self.restricted.is_some_and(|it| it.broker == broker && !it.is_chosen(topic, partition));
+        if is_restricted && !trust.is_lasting() { Trust::Restricted } else { trust }
+    }
+
+    /// Returns the leader canary, if it is to lead this partition now.
+    pub(super) fn chosen_leader(&self, topic: &str, partition: i32) -> Option<BrokerId> {
+        let broker = self.restricted.filter(|it| it.is_chosen(topic, partition))?.broker;
+        self.of(topic, partition, broker).may_lead().then_some(broker)
     }
 
     /// Returns whether some replica of a broker lacks records.
@@ -111,6 +132,19 @@ impl<'d> Trusts<'d> {
     /// Returns whether a restored order is followed by an election. Cancelling does not elect a build that is in doubt.
     pub(super) const fn elects_on_restoring(&self) -> bool {
         !self.is_cancelled
+    }
+}
+
+/// Returns whether a leader canary is restricted: from before it gets the new build, until it has passed or is undone.
+fn applies(probation: &Probation, deployment: &Deployment) -> bool {
+    let Some(member) = deployment.brokers.iter().find(|it| it.id == probation.broker) else { return false };
+    let is_undone = deployment.state.undo().is_some()
+        && !matches!(member.state, MemberState::Pending | MemberState::Restarting { seen: false, .. });
+    match probation.phase {
+        // An earlier deployment may have left its build there.
+        ProbationPhase::Planned => member.touched && !is_undone,
+        ProbationPhase::Restricted => !is_undone,
+        ProbationPhase::Released => false,
     }
 }
 

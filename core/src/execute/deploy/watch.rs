@@ -3,11 +3,12 @@
 use alloc::{format, string::String};
 
 use super::{
-    deployment::{Member, MemberState},
+    deployment::Member,
     evidence::{hold, missing_evidence},
     handed_back::Experiment,
+    leader_canary::released_seconds,
     result::DeployStep,
-    signs::{missing_facts, not_in_sync},
+    signs::missing_facts,
     state::Position,
     transitions::Event,
     turn::{Outcome, Turn, await_promotion, wait},
@@ -55,11 +56,18 @@ impl Turn<'_, '_> {
 
     /// Watches the cluster after the last canary broker.
     pub(super) fn soak(&mut self) -> Outcome {
-        if let Some(failure) = self.trouble().or_else(|| self.failed_check()) {
-            return Outcome::Fail(format!("the soak failed: {failure}"));
+        if let Some(outcome) = self.trouble("the soak failed: ", self.failed_check()) {
+            return outcome;
         }
-        let seconds = if self.deployment.soaked { 0 } else { self.request.soak() };
-        if let Some(outcome) = self.watch("watching the canary pod", seconds, Checks::Throughout) {
+        let seconds = if self.deployment.soaked {
+            0
+        } else if self.deployment.probation.is_some() && !self.deployment.is_restricted() {
+            released_seconds(self.request)
+        } else {
+            self.request.soak()
+        };
+        let canary = self.leader_canary_load().unwrap_or_else(|| "the canary pod".into());
+        if let Some(outcome) = self.watch(&format!("watching {canary}"), seconds, Checks::Throughout) {
             return outcome;
         }
         match missing_facts(self.request, self.observed) {
@@ -69,16 +77,24 @@ impl Turn<'_, '_> {
     }
 
     /// Waits for the user's consent. If it comes late, the final checks of the soak are repeated.
+    ///
+    /// A leader canary first gets its usual share back and is watched again. That needs no consent.
     pub(super) fn approval(&mut self) -> Result<Outcome, Error> {
-        if let Some(failure) = self.trouble() {
-            return Ok(Outcome::Fail(format!("after the soak, {failure}")));
+        if let Some(outcome) = self.trouble("after the soak, ", None) {
+            return Ok(outcome);
         }
+        let is_restricted = self.deployment.is_restricted();
+        let must_ask = self.request.canary_only || !self.request.promote && !is_restricted;
         let (others, is_held) = (self.deployment.ids(Member::is_pending), hold(self).is_some());
         let is_tested = !is_held && self.deployment.state.experiment().is_none();
-        if !others.is_empty() && is_tested && (self.request.canary_only || !self.request.promote) {
+        if !others.is_empty() && is_tested && must_ask {
             let exposure = self.exposure()?;
             let but = exposure.as_ref().map(|it| format!(", but {}", it.message)).unwrap_or_default();
-            let message = format!("the soak passed{but}; next, deploy to {}", named(&others));
+            let first = match self.leader_canary_load().filter(|_| is_restricted) {
+                Some(canary) => format!("give {canary}, its usual share and "),
+                None => String::new(),
+            };
+            let message = format!("the soak passed{but}; next, {first}deploy to {}", named(&others));
             let excess = exposure.filter(|it| it.code == FindingCode::ExposureTooHigh);
             return Ok(await_promotion(message, excess.into_iter().collect()));
         }
@@ -86,21 +102,12 @@ impl Turn<'_, '_> {
         if self.elapsed() > CHECK_SECONDS || is_open {
             return Ok(Outcome::Advance(Event::EvidenceOutdated));
         }
-        Ok(Outcome::Advance(Event::Promoted))
+        Ok(Outcome::Advance(if is_restricted { Event::CanaryReleased } else { Event::Promoted }))
     }
 
     /// Explains which comparison or experiment is not over, if any.
     pub(super) fn unfinished_test(&self) -> Option<String> {
         self.deployment.state.experiment().map(Experiment::describe).or_else(|| self.missing_comparison())
-    }
-
-    /// Describes what is wrong with the canary pod or the cluster, if anything.
-    fn trouble(&self) -> Option<String> {
-        let baseline = &self.deployment.baseline;
-        let canaries = self.deployment.ids(|member| member.state == MemberState::Finished);
-        self.dropouts().or_else(|| not_in_sync(&canaries, self.observed, baseline.offline)).or_else(|| {
-            baseline.decline(&self.deployment.inventory.original(self.observed.state), self.observed)
-        })
     }
 
     fn failed_check(&self) -> Option<String> {

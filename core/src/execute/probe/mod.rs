@@ -14,6 +14,7 @@
 mod comparison;
 pub(super) mod coordinators;
 mod features;
+mod follower;
 pub(super) mod judge;
 mod latency;
 pub(super) mod memory;

@@ -74,7 +74,8 @@ pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
     let pod_of = |id| brokers.iter().find(|broker| broker.id == id)?.pod.as_deref();
     let is_old = |id| canaries.binary_search(&id).is_err();
     let group_of = |id| (pod_of(id), is_old(id));
-    let mut probing = ProbeWork::new(&request.cluster, &observed, &request.thresholds, group_of, |_| true);
+    let mut probing =
+        ProbeWork::new(&request.cluster, &observed, &request.thresholds, group_of, None, |_| true);
     if request.tests_features {
         let ids = probing.targets.iter().map(|target| target.broker);
         probing.features =
@@ -162,7 +163,10 @@ fn watch(
     }
     Ok((request.watches_traffic || request.measures_baseline || memory.baseline.is_some()).then(|| {
         memory.traffic.take(&request.offsets, &mut memory.baseline, trial, !request.measures_baseline);
-        memory.traffic.plan(observed, memory.baseline.as_ref(), canaries)
+        let is_canary = |id: &BrokerId| canaries.binary_search(id).is_ok();
+        memory
+            .traffic
+            .plan(observed, memory.baseline.as_ref(), &|_, now| now.replicas.first().is_some_and(is_canary))
     }))
 }
 

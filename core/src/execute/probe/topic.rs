@@ -1,7 +1,8 @@
 //! The probe's topic: one partition led by each broker, and replicated within that broker's group.
 //!
 //! A group is a pod, or the part of a pod that has one build. With `acks=all`, a replica outside it would pass a slow
-//! build's latency to the other side.
+//! build's latency to the other side. A leader canary has no group of its own: other brokers replicate its partition,
+//! which therefore stays online during its restart. It replicates just one of theirs, which tests it as a follower.
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::Serialize;
@@ -40,6 +41,14 @@ pub struct ProbeTarget {
     pub leads: bool,
 }
 
+/// A leader canary in the probe's topic.
+#[derive(Clone, Copy)]
+pub(in crate::execute) struct Apart {
+    pub(in crate::execute) broker: BrokerId,
+    /// The only other broker whose partition it replicates.
+    pub(in crate::execute) follows: BrokerId,
+}
+
 /// What a driver must do to collect samples.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -50,7 +59,7 @@ pub struct ProbeWork {
     pub topic: &'static str,
     /// The configs to create it with.
     pub configs: BTreeMap<String, String>,
-    /// The actions that give each broker a partition to lead. A reassignment only adds replicas, and may be left out.
+    /// The actions that give each broker a partition to lead. A reassignment only changes followers, and may be left out.
     pub actions: Vec<ClusterAction>,
     /// The brokers to probe, sorted by id.
     pub targets: Vec<ProbeTarget>,
@@ -62,13 +71,14 @@ pub struct ProbeWork {
 }
 
 impl ProbeWork {
-    /// Plans the topic. `full` is the snapshot that includes it, `group_of` returns the group of a broker, and
-    /// `is_wanted` selects the brokers.
+    /// Plans the topic. `full` is the snapshot that includes it, `group_of` returns the group of a broker, `apart`
+    /// is a leader canary, and `is_wanted` selects the brokers.
     pub(in crate::execute) fn new<'p>(
         full: &Snapshot,
         observed: &Observed<'_>,
         thresholds: &ProbeThresholds,
         group_of: impl Fn(BrokerId) -> (Option<&'p str>, bool),
+        apart: Option<Apart>,
         is_wanted: impl Fn(BrokerId) -> bool,
     ) -> Self {
         let existing = partitions_of(full);
@@ -89,15 +99,27 @@ impl ProbeWork {
         // the partitions of the others are grown afterwards.
         let mut groups: Vec<Vec<&Broker>> = groups.into_values().collect();
         groups.order_by_key(|group| group.len().min(MAX_REPLICAS));
-        let smallest = groups.iter().map(Vec::len).fold(MAX_REPLICAS, usize::min);
+        let is_apart = |id: BrokerId| apart.is_some_and(|it| it.broker == id);
+        let size_of =
+            |group: &Vec<&Broker>| group.iter().filter(|it| !is_apart(it.id)).count().clamp(1, MAX_REPLICAS);
+        let smallest = groups.iter().map(size_of).fold(MAX_REPLICAS, usize::min);
+        // An earlier run may have left partitions in which a leader canary follows other brokers.
+        let has_wrong_follower = |leader: BrokerId, now: &PartitionState| {
+            let apart = apart.filter(|it| observed.is_live(it.broker) && it.broker != leader);
+            apart.is_some_and(|it| {
+                now.replicas.len() > 1 && now.replicas.contains(&it.broker) != (it.follows == leader)
+            })
+        };
         let factor = existing.first().map_or(smallest, |now| now.replicas.len());
         let (mut assignment, mut growth) = (Vec::new(), Vec::new());
         for group in &groups {
             for (at, broker) in group.iter().enumerate() {
                 match own.get(&broker.id) {
-                    None if group.len() >= factor => assignment.push(replicas(group, at, factor)),
-                    Some(now) if now.replicas.len() < group.len().min(MAX_REPLICAS) => {
-                        let grown = replicas(group, at, MAX_REPLICAS);
+                    None if group.len() >= factor => assignment.push(replicas(group, at, factor, apart)),
+                    Some(now)
+                        if now.replicas.len() < size_of(group) || has_wrong_follower(broker.id, now) =>
+                    {
+                        let grown = replicas(group, at, size_of(group), apart);
                         growth.push(ClusterAction::reassign(PROBE_TOPIC, now.partition, &grown));
                     }
                     _ => {}
@@ -134,9 +156,16 @@ impl ProbeWork {
 }
 
 /// Returns `size` replicas from a group, led by the broker at `first`, in as many racks as possible.
-fn replicas(group: &[&Broker], first: usize, size: usize) -> Vec<BrokerId> {
+fn replicas(group: &[&Broker], first: usize, size: usize, apart: Option<Apart>) -> Vec<BrokerId> {
     let mut left: Vec<&Broker> = group.iter().copied().cycle().skip(first).take(group.len()).collect();
     let mut chosen: Vec<&Broker> = Vec::new();
+    let follower = left.iter().position(|it| apart.is_some_and(|apart| apart.broker == it.id));
+    if let Some(at) = follower.filter(|at| *at > 0 && left.len() > size) {
+        let canary = left.remove(at);
+        if size > 1 && left.first().map(|leader| leader.id) == apart.map(|it| it.follows) {
+            chosen = [left.remove(0), canary].into();
+        }
+    }
     while chosen.len() < size && !left.is_empty() {
         let is_elsewhere = |broker: &&Broker| chosen.iter().all(|other| other.rack != broker.rack);
         chosen.push(left.remove(left.iter().position(is_elsewhere).unwrap_or(0)));

@@ -5,16 +5,20 @@ use alloc::{format, string::String, vec::Vec};
 use super::result::{ExemptTopics, Recommendation, RecommendedChoice, Tradeoff};
 use crate::{
     analysis::{
-        Counts, Finding, FindingCode, NotChecked, Overview, OverviewLine, Problems, percent_tenths,
-        ratio_text,
+        Counts, Finding, FindingCode, LeaderCanary, NotChecked, Overview, OverviewLine, Problems, Severity,
+        percent_tenths, ratio_text,
     },
-    error::{count_of, listed, plural},
+    error::{count_of, listed, named, plural},
     state::WriteRates,
     value::brief,
 };
 
 /// Racks whose use differs by less than this, in tenths of a percent, get no line.
 const UNEVEN_RACKS: i128 = 1100;
+/// A choice strains the disks if it has one of these findings as a warning or an error.
+const STRAINS: [FindingCode; 3] =
+    [FindingCode::DiskNearlyFull, FindingCode::DiskPeak, FindingCode::DiskGrowth];
+const NO_POD: &str = "no canary pod works on this cluster";
 
 impl Recommendation {
     /// Writes the overviews, once the findings are complete.
@@ -45,18 +49,55 @@ impl Recommendation {
             let problems = Problems { findings: &findings, causes: &[] };
             let mut lines = choice.lines(&choice.rule.matcher.exemptions().into());
             lines.extend(rates.map(OverviewLine::write_rates));
+            if choice.tradeoff != Tradeoff::Current {
+                lines.extend(self.leader_canary.as_ref().map(LeaderCanary::line));
+            }
             choice.overview = Overview::new(headline, lines, not_checked.clone(), problems);
         }
-        self.overview = if let Some(best) = self.choices.first() {
-            best.overview.clone()
-        } else {
-            let problems = Problems { findings: &self.findings, causes: &[] };
-            Overview::new("no canary pod works on this cluster".into(), Vec::new(), not_checked, problems)
+        let best = self.choices.first();
+        let is_useful = |it: &&LeaderCanary| !it.partitions.is_empty() || it.topics.whole == 0;
+        let preferred = self
+            .leader_canary
+            .as_ref()
+            .filter(is_useful)
+            .filter(|_| best.is_none_or(RecommendedChoice::strains_disks));
+        self.prefers_leader_canary = preferred.is_some();
+        let problems = Problems { findings: &self.findings, causes: &[] };
+        self.overview = match (preferred, best) {
+            (Some(canary), _) => {
+                let reason = if best.is_some() { "a canary pod would strain the disks" } else { NO_POD };
+                let headline = format!("{reason}; use a leader canary, such as broker {}", canary.broker);
+                let mut lines = canary.overview.lines.clone();
+                lines.extend(best.map(RecommendedChoice::line));
+                Overview::new(headline, lines, not_checked, problems)
+            }
+            (None, Some(best)) => best.overview.clone(),
+            (None, None) => Overview::new(NO_POD.into(), Vec::new(), not_checked, problems),
         };
     }
 }
 
 impl RecommendedChoice {
+    fn strains_disks(&self) -> bool {
+        let is_strain = |it: &Finding| STRAINS.contains(&it.code) && it.severity != Severity::Info;
+        self.tradeoff != Tradeoff::Current && self.findings.iter().any(is_strain)
+    }
+
+    /// Returns one line that sums it up beside a leader canary.
+    fn line(&self) -> OverviewLine {
+        let disk = match &self.fullest_disk {
+            Some(disk) => format!("fills a disk to {}%", disk.percent),
+            None => format!("gives a broker {}% of today's most data", self.peak_load_percent),
+        };
+        let text = format!(
+            "{} would host only {}%, but that {disk} and copies {}",
+            named(&self.pod_brokers),
+            self.after.partitions.percent(),
+            count_of("replica", self.replicas_moved)
+        );
+        OverviewLine::new("with a pod", text).with_size(", ", self.bytes_moved)
+    }
+
     fn lines(&self, exempt: &ExemptTopics) -> Vec<OverviewLine> {
         let mut lines = self.exposure_lines();
         if self.replicas_moved > 0 {

@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{Counts, Finding, NotChecked, Overview, Share, Verdict},
+    analysis::{Counts, Finding, LeaderCanary, NotChecked, Overview, Share, Verdict},
     cluster::BrokerId,
     placement::{Exemptions, IsolationRule},
     state::as_rule,
@@ -44,8 +44,14 @@ pub struct Recommendation {
     /// The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and meet
     /// the request's constraints. Otherwise their findings say why they do not work.
     pub current: Option<RecommendedChoice>,
-    /// The overview of the first choice, or why there is none.
+    /// The overview of the leader canary if that is preferred, or else of the first choice or of why there is none.
     pub overview: Overview,
+    /// The canary that needs no pod, or `None` if the cluster has fewer than three live brokers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub leader_canary: Option<LeaderCanary>,
+    /// Whether the leader canary is advised, because no pod works or the first choice would strain the disks.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub prefers_leader_canary: bool,
 }
 
 /// The topics that a canary rule does not apply to, in the form that its `exempt` accepts.

@@ -23,8 +23,7 @@ const NEW_BROKER_PARTS: i128 = 4;
 /// The topics to grow that are named.
 const NAMED_TOPICS: usize = 3;
 
-const STAGED: &str =
-    "skip the isolation, and deploy to these brokers first with pods but no rule, which moves no data";
+const STAGED: &str = "skip the isolation, and use a leader canary, which moves no data";
 
 /// Puts the finding first in a choice's findings, if there is one.
 pub(super) fn judge(problem: &Problem<'_>, survey: &Survey, choice: &mut RecommendedChoice) {

@@ -595,3 +595,23 @@ fn a_probe_makes_the_same_comparisons_with_its_baseline() {
         step.evidence.brokers.iter().map(|it| it.reason == ProbeReason::EndangersData).collect();
     assert_eq!((step.status, reasons), (StepStatus::Stopped, vec![true, true, false]));
 }
+
+#[test]
+fn a_rebuilt_replica_is_cleared_although_it_was_last_in_its_list_anyway() {
+    let mut deployer = changing(&[]);
+    deployer.distort = |it| {
+        if it.upgraded.contains(&6) {
+            it.brokers.logs.insert((3, 6), Log::from(900));
+        }
+    };
+    assert!(deployer.finish().message.contains("held: broker 6 has lost records"));
+    deployer.request.cancel = true;
+    deployer.finish();
+    deployer.request.has_undo = false;
+    assert!(deployer.finish().message.ends_with("brokers that endanger data are still kept from leading"));
+    assert_eq!(deployer.rule_topic.suspects, [6].into());
+
+    deployer.brokers.logs.clear();
+    assert!(deployer.finish().message.ends_with("Kafka's next election lets every broker lead again"));
+    assert_eq!(deployer.rule_topic.suspects.first(), None);
+}

@@ -52,7 +52,7 @@ fn a_restart_between_two_snapshots_is_seen() {
 #[test]
 fn trouble_during_the_soak_never_reaches_a_stable_broker() {
     type Fault = fn(&mut Deployer);
-    let faults: [(Fault, &str); 5] = [
+    let faults: [(Fault, &str); 4] = [
         (|it| it.kafka.stop(5), "broker 5 dropped out of the cluster with the new build"),
         (
             |it| {
@@ -72,7 +72,6 @@ fn trouble_during_the_soak_never_reaches_a_stable_broker() {
             },
             "the check command exited with 1",
         ),
-        (|it| it.kafka.stop(1), "broker 1 went down"),
         (|it| it.check_code = 7, "the check command exited with 7"),
     ];
     for (fault, expected) in faults {

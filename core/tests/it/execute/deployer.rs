@@ -35,6 +35,8 @@ pub(super) struct Deployer {
     pub(super) supports: fn(ProbeFeature, bool) -> bool,
     /// Returns the records a second of a partition of `t`, from its leader and whether that has the new build.
     pub(super) writes: fn(i32, bool) -> u64,
+    /// The partitions of `t` that get no records.
+    pub(super) idle: BTreeSet<i32>,
     pub(super) ends: BTreeMap<i32, u64>,
     /// The traffic in place of `writes`.
     pub(super) applications: Option<Applications>,
@@ -87,6 +89,7 @@ impl Deployer {
             serves: |_, _, _| (ProbeOutcome::Ok, 5),
             supports: |_, _| true,
             writes: |_, _| 5,
+            idle: BTreeSet::new(),
             ends: BTreeMap::new(),
             applications: None,
             min_isr: 2,
@@ -215,7 +218,9 @@ impl Deployer {
         for topic in &work.topics {
             let rows = topic.partitions.iter().zip(&topic.leaders).map(|(id, leader)| {
                 let end = self.ends.entry(*id).or_default();
-                *end += (self.writes)(*leader, self.upgraded.contains(leader));
+                if !self.idle.contains(id) {
+                    *end += (self.writes)(*leader, self.upgraded.contains(leader));
+                }
                 PartitionOffsets::new(*id, *leader, Some(*end), None)
             });
             topics.push(TopicOffsets::new(&topic.topic, rows.collect(), Vec::new()));

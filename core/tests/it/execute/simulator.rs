@@ -62,10 +62,13 @@ pub(super) struct Kafka {
     pub(super) nodes: BTreeMap<i32, Node>,
     pub(super) topics: BTreeMap<String, Topic>,
     pub(super) voters: Vec<i32>,
+    pub(super) controller: Option<i32>,
     /// Before 4.3, a reassignment waits for all its targets.
     pub(super) is_old: bool,
     pub(super) max_disk_percent: u64,
     pub(super) may_block_writes: bool,
+    /// Whether the driver may change the order of a reassignment's target.
+    pub(super) reorders_moves: bool,
     pub(super) now: u64,
 }
 
@@ -125,6 +128,8 @@ impl Kafka {
             nodes,
             topics: BTreeMap::new(),
             voters: Vec::new(),
+            controller: None,
+            reorders_moves: false,
             is_old: false,
             max_disk_percent: 90,
             may_block_writes: false,
@@ -283,6 +288,13 @@ impl Kafka {
             ActionKind::CreateTopic | ActionKind::AddPartitions => {
                 partitions.extend(action.assignment.iter().map(|replicas| Partition::new(replicas, 0)));
             }
+            // The target already has every replica, so Kafka keeps those that it is adding.
+            ActionKind::Reassign if self.reorders_moves && partitions[id].is_moving() => {
+                let partition = &mut partitions[id];
+                assert_eq!(without(&partition.replicas, &action.replicas), partition.removing);
+                assert_eq!(without(&action.replicas, &partition.replicas), [0; 0]);
+                partition.replicas = [&action.replicas[..], &partition.removing].concat();
+            }
             ActionKind::Reassign => {
                 let partition = &mut partitions[id];
                 assert!(!partition.is_moving(), "replaces a reassignment: {partition:?}");
@@ -379,7 +391,7 @@ impl Kafka {
         snapshot.cluster_id = Some(self.id.into());
         snapshot.kafka_version = Some(if self.is_old { "3.9" } else { "4.4" }.into());
         (snapshot.topics, snapshot.log_dirs) = (Some(ClusterState { topics }), Some(dirs));
-        snapshot.quorum = Some(Quorum::new(self.voters.clone()));
+        snapshot.quorum.insert(Quorum::new(self.voters.clone())).leader = self.controller;
         snapshot
     }
 }

@@ -199,6 +199,6 @@ fn journals_of_versions_2_to_6_open_whole() {
     for text in &texts {
         assert_eq!(DeployJournal::from_text(text).unwrap().to_text(), text.trim_end());
     }
-    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":7")).unwrap_err();
-    assert_eq!(error.message(), "journal: expected version 6 or older, got 7");
+    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":8")).unwrap_err();
+    assert_eq!(error.message(), "journal: expected version 7 or older, got 8");
 }

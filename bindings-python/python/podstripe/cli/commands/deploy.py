@@ -15,7 +15,7 @@ from ..framework.session import IgnoreClusterRule, Session, TakeOver, changing, 
 from ..framework.shared import Voters
 from ..layout.listing import ids
 from ..layout.page import say
-from .rollout import AllowDowntime, Margin, MaxExposure, PodOrder
+from .rollout import AllowDowntime, LeaderCanary, LeaderCanaryBroker, Margin, MaxExposure, PodOrder
 
 if TYPE_CHECKING:
     from ... import DeployStep
@@ -27,7 +27,9 @@ def deploy(
     restart: Annotated[
         str | None, option("--exec", "Installs the build on {broker} and restarts it. Required.", metavar="COMMAND")
     ] = None,
-    soak_seconds: Annotated[int | None, seconds("--soak", "Time to watch the canary pod. [default: 10m]")] = None,
+    leader_canary: LeaderCanary = False,
+    leader_canary_broker: LeaderCanaryBroker = None,
+    soak_seconds: Annotated[int | None, seconds("--soak", "Time to watch the canary. [default: 10m]")] = None,
     check: Annotated[
         str | None,
         option(
@@ -64,7 +66,7 @@ def deploy(
     allow_downtime: AllowDowntime = False,
     allow_uncontained: Annotated[
         bool,
-        option("--allow-uncontained", "Deploy without a canary partition, or with the quorum's majority in the pod."),
+        option("--allow-uncontained", "Deploy although there is no canary, or it cannot contain a bad build."),
     ] = False,
     max_exposure_percent: MaxExposure = None,
     probe: Annotated[
@@ -81,18 +83,22 @@ def deploy(
     ignore_cluster_rule: IgnoreClusterRule = False,
     session: Annotated[Session, Without(MarkOptions)],
 ) -> int:
-    """Deploy a build, canary pod first.
+    """Deploy a build, canary first.
+
+    The canary is a pod, or with --leader-canary one broker that leads only canary partitions during the soak. That
+    broker then gets its usual share of leaders back, and is judged once more.
 
     Runs your command for each broker in the order of rollout, when a restart keeps min ISR and the quorum. A restarted
     broker leads only once it is in sync, and its configs and replicas show no danger to the data. Probes all brokers as
     a client, and compares the applications' traffic on both builds. If the new build may be doing harm, moves
-    leadership to the old build. After the canary pod, watches the cluster and asks before it goes on. The same command
+    leadership to the old build. After the canary, watches the cluster and asks before it goes on. The same command
     resumes after an interruption, and starts over after a failure. Commands are not run by a shell; {broker}, {host}
     and {pod} are replaced in them.
 
     \b
     Examples:
-      podstripe deploy --bootstrap-server b:9092 --exec './install {broker}'
+      podstripe deploy --bootstrap-server b:9092 --leader-canary \\
+          --exec './install {broker}'
       podstripe deploy --bootstrap-server b:9092 --pods pods.json \\
           --canary-name canary --canary-interval 10 --soak 30m \\
           --exec './install 4.4.1 {broker}' --undo './install 4.4.0 {broker}'
@@ -153,6 +159,8 @@ def deploy(
             take_over=take_over,
             ignore_cluster_rule=ignore_cluster_rule,
             accept_changes=probing.accept_changes,
+            leader_canary=leader_canary,
+            leader_canary_broker=leader_canary_broker,
             warn=say,
             **shared,
         )
@@ -166,6 +174,8 @@ def deploy(
     if step.status == "confirm":
         again = "run deploy again without --canary-only" if canary_only else "run deploy again"
         say(f"{_state(step)}; {again} to go on" if step.awaits_promotion else "nothing was changed")
+        if step.is_restricted:
+            say("until then, the replica order stays changed, so apply no other plan; deploy --cancel restores it")
         return 0 if step.awaits_promotion and canary_only and not step.counts["error"] else FOUND
     return 0 if step.status == ("cancelled" if cancel else "done") else FOUND
 

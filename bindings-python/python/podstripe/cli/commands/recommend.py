@@ -60,14 +60,14 @@ def recommend(
     write_properties: WriteProperties = None,
     yes: Yes = False,
 ) -> Result:
-    """Recommend the canary pod and interval.
+    """Recommend a canary: a pod and its interval, or a leader canary.
 
     Shows the best choice and alternatives, each with its exposure, coverage, bytes to copy and fullest disk. A pod and
     rule that the cluster already has come first if they work. In every choice, both pods span the racks and hold every
     replication factor, no disk overflows, and the quorum keeps its majority without the pod.
 
-    If nothing works, it says what would help. --canary-interval limits the search to one interval, and 0
-    ignores the current rule.
+    If no pod works or a pod would strain the disks, it advises a leader canary, which copies nothing.
+    --canary-interval limits the search to one interval, and 0 ignores the current rule.
     The warnings of the shown choice set the exit code only if you pass --fail-on.
     Internal and shared topics are always exempt. Use - as a FILE to read standard input.
 
@@ -114,12 +114,16 @@ def recommend(
     replaces = is_adopted()
     write_choice(files, is_confirmed=yes)
     failed = bool(write or write_properties) and not found.choices
+    wants_pod = bool(files) or choice is not None
+    server = options.source.bootstrap_server
     # Many clusters have no choice without a warning, so those count only on request.
     is_strict = is_typed("--fail-on")
     of_first = [it.code for first in found.choices[:1] for it in found.findings if it in first.findings]
     return Result(
         found,
-        lambda page: write_recommendation(page, found, at, is_written=write, replaces=replaces),
+        lambda page: write_recommendation(
+            page, found, at, is_written=write, replaces=replaces, wants_pod=wants_pod, server=server
+        ),
         failed=failed,
         found=is_strict and any(it.severity != "info" for shown in found.choices[at : at + 1] for it in shown.findings),
         accepted=of_first if is_strict else (*of_first, "QUORUM_UNKNOWN", "RACKS_UNKNOWN", "SIZES_UNKNOWN"),

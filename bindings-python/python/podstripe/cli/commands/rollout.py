@@ -25,8 +25,15 @@ AllowDowntime = Annotated[
 MaxExposure = Annotated[
     int | None,
     percentage(
-        "--max-exposure", "Fail if a larger share of partitions has a replica in the canary pod. [default: no limit]"
+        "--max-exposure",
+        "Fail if a larger share of partitions is in the canary pod, or led by a leader canary. [default: no limit]",
     ),
+]
+LeaderCanary = Annotated[
+    bool, option("--leader-canary", "Start with one broker that leads only canary partitions. Needs no pod.")
+]
+LeaderCanaryBroker = Annotated[
+    int | None, number("--leader-canary-broker", "Use this broker as the leader canary.", metavar="ID")
 ]
 
 
@@ -50,12 +57,14 @@ def rollout(
     voters: Voters = None,
     allow_downtime: AllowDowntime = False,
     max_exposure_percent: MaxExposure = None,
+    leader_canary: LeaderCanary = False,
+    leader_canary_broker: LeaderCanaryBroker = None,
 ) -> Result:
     """Plan a rolling restart.
 
-    Starts with the canary pod, and groups each pod's brokers into steps that can restart together. No step takes a
-    partition offline or below min ISR, or stops a majority of the quorum voters. Brokers that cannot restart yet are
-    listed first, with the reason. Use - as a FILE to read standard input.
+    Starts with the canary pod or a leader canary, and groups each pod's brokers into steps that can restart together.
+    No step takes a partition offline or below min ISR, or stops a majority of the quorum voters. Brokers that cannot
+    restart yet are listed first, with the reason. Use - as a FILE to read standard input.
 
     While the whole canary pod is down, later pods get no step. Broken isolation is a warning that states the real
     exposure, and so is a quorum that has no majority without the canary pod. With files, pass --voters to check the
@@ -81,6 +90,8 @@ def rollout(
         controller=controller,
         allow_downtime=allow_downtime,
         max_exposure_percent=max_exposure_percent,
+        leader_canary=leader_canary,
+        leader_canary_broker=leader_canary_broker,
     )
     if plot is not None:
         from ..reports.plot import plot_rollout

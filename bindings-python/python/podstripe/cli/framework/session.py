@@ -100,9 +100,7 @@ class Session:
             try:
                 admin: Admin | Connect = connect()
             except Unreachable as error:
-                say(str(error))
-                if not (self.dry_run or self.ask("Undo without seeing the cluster?")):
-                    raise CommandError("nothing was undone") from error
+                say(f"{error}; the undo goes on without seeing the cluster, unless you press Ctrl-C")
                 admin = connect
             yield {"admin": admin, "timeout": self.timeout or DEFAULT_SECONDS, "dry_run": self.dry_run}
 

@@ -16,6 +16,7 @@ from .execution import Log
 from .rollout import write_restart_steps
 from .sections.evidence import TONES, hold_options, write_differences, write_evidence, write_warnings
 from .sections.findings import write_not_checked
+from .sections.overview import write_overview
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -173,6 +174,9 @@ class DeployLog(_ProbedLog[DeployStep]):
         if not step.awaits_promotion:
             if canary_only:
                 self._page.paragraph("--canary-only: this run ends after the soak, before the other brokers")
+            if step.leader_canary is not None:
+                self._page.lines([BLANK])
+                write_overview(self._page, step.leader_canary.overview, {"error": 0, "warning": 0})
             write_restart_steps(self._page, step.steps)
             self._write_findings(step)
             self._page.lines([BLANK])
@@ -220,7 +224,7 @@ class DeployLog(_ProbedLog[DeployStep]):
         if self._passed:
             summary.append(Fact("probe", f"passed on {ids(sorted(self._passed))}"))
         if rest := [id for id in probed if id not in self._passed]:
-            text = f"{ids(rest)} served requests; only the canary pod waits for a comparison of latency"
+            text = f"{ids(rest)} served requests; only the canary waits for a comparison of latency"
             summary.append(Fact("" if self._passed else "probe", text))
         if (traffic := step.evidence and step.evidence.traffic) and (traffic.topics or traffic.groups):
             summary.append(Fact("traffic", traffic.message))

@@ -12,7 +12,7 @@ from ..layout.listing import ids, numbers
 from ..layout.page import BLANK, Page, Span, Tone
 from ..layout.summary import hanging_lines, write_title
 from .sections.findings import write_finding_rows, write_not_checked
-from .sections.next_steps import IF_ACCEPTED, next_step
+from .sections.next_steps import IF_ACCEPTED, leader_canary_command, next_step
 from .sections.overview import write_overview
 
 TRADEOFFS = {
@@ -26,10 +26,16 @@ TRADEOFFS = {
 SEVERITIES = ("error", "warning", "info")
 
 
-def write_recommendation(page: Page, found: Recommendation, at: int, *, is_written: bool, replaces: bool) -> None:
-    """Writes the report, with the choice at index `at` in full. `replaces` is whether the folder had a pod already."""
+def write_recommendation(
+    page: Page, found: Recommendation, at: int, *, is_written: bool, replaces: bool, wants_pod: bool, server: str | None
+) -> None:
+    """Writes the report, with the choice at index `at` in full. `replaces` is whether the folder had a pod already.
+
+    If a leader canary is advised, it takes the place of that choice, unless the user `wants_pod`.
+    """
     choice = found.choices[at] if found.choices else None
-    overview = choice.overview if choice else found.overview
+    canary = found.leader_canary if found.prefers_leader_canary and not (choice and wants_pod) else None
+    overview = choice.overview if choice and not canary else found.overview
     write_overview(page, overview, {"error": found.counts["error"], "warning": 0})
     # The result repeats some warnings of the first choice.
     repeated = found.choices[0].findings if found.choices else ()
@@ -48,7 +54,10 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
         )
         write_finding_rows(page, found.current.findings)
     end = []
-    if is_written and choice:
+    if canary:
+        pod = "for the pod, run this again with --choice 1. Otherwise " if choice else ""
+        end = next_step(page, f"{pod}deploy each build with", leader_canary_command(canary, server))
+    elif is_written and choice:
         if reads_default_file():
             written = "pods.json and podstripe.toml are written, and commands in this directory now use them"
         else:

@@ -51,10 +51,12 @@ def deploy(
     traffic: bool | None = None,
     **options: Any,
 ) -> DeployStep:
-    """Runs a restart command for each broker, canary pod first, and watches through a `KafkaAdminClient`.
+    """Runs a restart command for each broker, canary first, and watches through a `KafkaAdminClient`.
 
     Returns the last step, whose `status` is `"done"` on success. The `options` are those of `podstripe.deploy_step`,
     such as `brokers`, `canary` and `soak_seconds`. With `cancel=True`, `restart` may be `None`.
+
+    The canary is a pod, or with `leader_canary=True` one broker that leads only canary partitions during the soak.
 
     A command is a list of arguments, or a string that is split into them. No shell runs it. `{broker}`, `{host}` and
     `{pod}` are replaced in `restart`, in `verify`, which confirms a restarted broker's build, and in `undo`, which runs

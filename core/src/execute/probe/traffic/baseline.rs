@@ -122,6 +122,33 @@ impl Measured {
         self.topics.values_mut().flat_map(|topic| topic.writes.iter_mut().chain(topic.reads.values_mut()))
     }
 
+    /// Returns whether a partition got enough records for the checks to say something about its leader.
+    pub(in crate::execute) fn has_traffic(&self, topic: &str, partition: i32) -> bool {
+        let Some(topic) = self.topics.get(topic).filter(|it| !it.is_control) else { return false };
+        let is_busy =
+            |it: &PartitionBaseline| it.expected().is_some() || it.records > 0 && topic.writes.is_some();
+        topic.partitions.get(&partition).is_some_and(is_busy)
+    }
+
+    /// Records the brokers that are meant to lead from now on. `leader_of` returns `None` for a partition that is gone.
+    pub(in crate::execute) fn set_leaders(&mut self, leader_of: &dyn Fn(&str, i32) -> Option<BrokerId>) {
+        for (name, topic) in &mut self.topics {
+            for (id, partition) in &mut topic.partitions {
+                if let Some(leader) = leader_of(name, *id) {
+                    partition.leader = leader;
+                    partition.is_guest = false;
+                }
+            }
+        }
+    }
+
+    /// Makes every application show again that it outlives the new build.
+    pub(in crate::execute) fn forget_contacts(&mut self) {
+        for flow in self.flows() {
+            flow.passed.clear();
+        }
+    }
+
     /// Returns whether the new build came at an unknown time between the baseline and the first reading.
     pub(super) fn hides_contact(&self, trial: Trial<'_>) -> bool {
         trial.builds.phase == Phase::Probe && !self.is_late

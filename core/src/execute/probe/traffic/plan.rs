@@ -75,6 +75,9 @@ type Selection = BTreeMap<String, Vec<i32>>;
 /// The leader and the records a minute of each surveyed partition that got some.
 type Rates = BTreeMap<i32, (BrokerId, u64)>;
 
+/// Returns whether a canary broker leads a partition, or will lead it with the new build.
+pub(in crate::execute) type IsOwn<'a> = &'a dyn Fn(&TopicState, &PartitionState) -> bool;
+
 /// The progress of the choice, until the baseline holds its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Choice {
@@ -134,12 +137,12 @@ impl Choice {
         (self.rates, self.first) = (Some(rates.collect()), None);
     }
 
-    /// Returns the driver's work. `canaries` is sorted.
+    /// Returns the driver's work.
     pub(super) fn plan(
         &mut self,
         observed: &Observed<'_>,
         baseline: Option<&Measured>,
-        canaries: &[BrokerId],
+        is_own: IsOwn<'_>,
     ) -> TrafficWork {
         if let Some(baseline) = baseline {
             let ids = baseline
@@ -154,7 +157,7 @@ impl Choice {
         }
         if self.chosen.is_none() {
             let (mut inside, outside): (Vec<_>, Vec<_>) =
-                candidates(observed, canaries).partition(|it| !it.own.is_empty());
+                candidates(observed, is_own).partition(|it| !it.own.is_empty());
             if inside.iter().map(Candidate::size).sum::<usize>() > MAX_WATCHED {
                 if self.rates.is_none() {
                     return work(observed, &surveyed(inside), true);
@@ -239,10 +242,9 @@ fn surveyed(candidates: Vec<Candidate<'_>>) -> Selection {
 ///
 /// A control partition is most useful if it has the same consumer as a canary partition, because both then wait when
 /// that consumer crashes. The range assignor gives a member neighbouring partitions, and the others deal them in turns.
-fn candidates<'a>(observed: &Observed<'a>, canaries: &[BrokerId]) -> impl Iterator<Item = Candidate<'a>> {
-    let is_own =
-        |now: &&PartitionState| now.replicas.first().is_some_and(|id| canaries.binary_search(id).is_ok());
+fn candidates<'a>(observed: &Observed<'a>, is_own: IsOwn<'_>) -> impl Iterator<Item = Candidate<'a>> {
     observed.state.topics.iter().filter(|topic| !topic.name.starts_with("__")).map(move |topic| {
+        let is_own = |now: &&PartitionState| is_own(topic, now);
         let own: Vec<i32> = topic.partitions.iter().filter(is_own).map(|now| now.partition).collect();
         let mut controls: Vec<i32> =
             topic.partitions.iter().filter(|now| !is_own(now)).map(|now| now.partition).collect();

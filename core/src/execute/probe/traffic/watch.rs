@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     baseline::Measured,
-    plan::{Choice, TrafficWork},
+    plan::{Choice, IsOwn, TrafficWork},
     reading::OffsetReading,
     result::{MAX_PROBLEMS, TrafficProblem},
     track::{Track, entry},
@@ -143,14 +143,14 @@ impl Watch {
         })
     }
 
-    /// Returns the driver's work. `canaries` is sorted.
+    /// Returns the driver's work.
     pub(in crate::execute) fn plan(
         &mut self,
         observed: &Observed<'_>,
         baseline: Option<&Measured>,
-        canaries: &[BrokerId],
+        is_own: IsOwn<'_>,
     ) -> TrafficWork {
-        self.choice.plan(observed, baseline, canaries)
+        self.choice.plan(observed, baseline, is_own)
     }
 }
 

@@ -23,6 +23,7 @@ fn mode(journal: &str) -> String {
         ("blindSince", "\"blindSince\""),
         ("experiment", "\"experiment\""),
         ("releasing", "\"releasing\""),
+        ("outage", "\"outage\""),
     ];
     let set = fields.into_iter().filter(|(_, text)| journal.contains(text)).map(|(name, _)| name);
     stage.into_iter().chain(set).collect::<Vec<_>>().join(" ")

@@ -14,7 +14,7 @@ from ...layout.summary import command_lines, hanging_lines, write_title
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from .... import Cause, Cluster, Note, Plan, Reassigned, Remedy, Validation
+    from .... import Cause, Cluster, LeaderCanary, Note, Plan, Reassigned, Remedy, Validation
 
 SOURCES = (
     *("--bootstrap-server", "--command-config", "--snapshot", "--brokers", "--current"),
@@ -31,9 +31,10 @@ CONSENT = {
     "NO_ISOLATED_PARTITION": "--allow-uncontained to deploy anyway",
     "QUORUM_IN_POD": "--allow-uncontained to deploy anyway",
     "CANARY_NOT_DEPLOYED": (
-        "--pod NAME to choose the first pod, or --allow-uncontained, without --soak, --check or --canary-only, "
-        "to restart without a canary"
+        "--leader-canary, or --pod NAME to choose the first pod, or --allow-uncontained, without --soak, --check or "
+        "--canary-only, to restart without a canary"
     ),
+    "HAND_BACK_UNAVAILABLE": "--allow-uncontained to deploy anyway",
     "RULE_CONFLICT": "--ignore-cluster-rule to use your own settings; or remove them, or publish them",
     "RUN_UNFINISHED": "--cancel to end it",
     "SUSPECT_BROKER": "--retry if the fault is gone",
@@ -77,6 +78,22 @@ def apply_step(
     return next_step(
         page, IF_ACCEPTED * has_risks + sentence, ["podstripe", "apply", _argument(saved_as or "plan.json"), *options]
     )
+
+
+def leader_canary_command(canary: LeaderCanary, server: str | None) -> list[str]:
+    """Returns the command that deploys a build through this leader canary."""
+    exemptions = typed_arguments(["--exempt-topic", "--exempt-prefix"], ())
+    # deploy chooses the same broker by itself, but does not know which brokers the user has excluded.
+    broker = ["--leader-canary-broker", str(canary.broker)] if is_typed("--exclude") else ["--leader-canary"]
+    has_interval = exemptions or is_typed("--canary-interval") or is_typed("--max-exposure")
+    return [
+        *("podstripe", "deploy", "--bootstrap-server", server or "HOST:PORT"),
+        *typed_arguments(["--command-config"], ()),
+        *broker,
+        *(["--canary-interval", str(canary.interval)] if has_interval else []),
+        *exemptions,
+        *("--exec", "./install NEW {broker}", "--undo", "./install OLD {broker}"),
+    ]
 
 
 def check_as_apply(cluster: Cluster, plan: Reassigned | Plan, max_disk_percent: int | None = None) -> Validation | None:
