@@ -355,7 +355,8 @@ export type ProbeReason =
   | "transactions"
   | "stopped"
   | "lostEvidence"
-  | "endangersData";
+  | "endangersData"
+  | "slowFollower";
 /** The status of a run's lease. */
 export type LeaseStatus = "pending" | "held" | "waiting" | "refused" | "lost" | "released" | "unknown";
 /** A percentage as a number. `"<0.1"` is 0.05 and `">99.9"` is 99.95. */
@@ -2019,7 +2020,7 @@ export interface Recommendation {
   /** The canary that needs no pod, or `null` if the cluster has fewer than three live brokers. */
   leaderCanary?: LeaderCanary;
   /** Whether the leader canary is advised, because no pod works or the first choice would strain the disks. */
-  prefersLeaderCanary?: boolean;
+  prefersLeaderCanary: boolean;
 }
 /** The topics that a canary rule does not apply to, in the form that its `exempt` accepts. */
 export interface ExemptTopics {

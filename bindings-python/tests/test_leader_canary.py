@@ -128,8 +128,8 @@ def test_what_it_cannot_contain_is_reported_and_stops_a_deployment():
     ("text", "broker", "message"),
     [
         (snapshot({"t": [[1, 2]]}, 2), None, "needs 3 live brokers, but the cluster has 2 live brokers"),
-        (snapshot({"t": 30}), 7, "leader_canary_broker: broker 7 is not registered"),
-        (snapshot({"t": 30}, 4, fenced=[4]), 4, "leader_canary_broker: broker 4 is not running"),
+        (snapshot({"t": 30}), 7, "broker 7 is not registered"),
+        (snapshot({"t": 30}, 4, fenced=[4]), 4, "broker 4 is not running"),
     ],
 )
 def test_an_impossible_canary_is_an_error(text, broker, message):
@@ -185,3 +185,11 @@ def test_the_command_that_recommend_prints_gives_the_same_canary(tmp_path, monke
 def test_a_deployment_without_a_canary_names_the_leader_canary():
     (finding,) = deploy_step(snapshot({"t": 30}), 0, "v2").findings
     assert finding.code == "CANARY_NOT_DEPLOYED" and "use a leader canary (leader_canary=True)" in finding.message
+
+
+def test_audit_warns_that_the_skew_of_an_unfinished_deployment_is_intended(root, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("cluster.json").write_text(snapshot({"t": [[1, 3, 2], [3, 1, 2]] * 15}))
+    assert "unfinished" not in podstripe("audit", "--snapshot", "cluster.json").err
+    Path("deploy.journal").write_bytes((root / "tests/compat/deploy-journal-7.json").read_bytes())
+    assert "deploy.journal has an unfinished deployment" in podstripe("audit", "--snapshot", "cluster.json").err

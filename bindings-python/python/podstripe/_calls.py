@@ -1151,6 +1151,7 @@ def recommend(
 
     `choices` has the best choice first. In each, both pods span the racks and hold every replication factor, the disks
     fit, and the quorum keeps its majority without the pod. If it is empty, `findings` says why and what would help.
+    `leader_canary` is the way that needs no pod, and `prefers_leader_canary` says whether that is the advice.
 
     Args:
         brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
@@ -1212,7 +1213,8 @@ def rollout(
     """Order brokers for a deployment: canary pod first, each pod in groups that can restart together.
 
     No step takes a partition offline or below its minimum ISR plus `margin`, and a majority of the quorum keeps
-    running. Broken isolation and a quorum that depends on the canary pod are warnings.
+    running. Broken isolation and a quorum that depends on the canary pod are warnings. With `leader_canary`, one broker
+    comes first, and the result has the partitions that it leads during the soak.
 
     Args:
         brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot

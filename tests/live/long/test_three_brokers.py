@@ -78,9 +78,16 @@ def test_a_bad_build_fails_no_write_outside_the_chosen_partitions(shell, build, 
     print(step["message"], f"Writes failed on {len(failed)} of {PARTITIONS} partitions.", sep="\n")
 
 
-def test_a_slow_follower_is_not_contained_but_is_stopped(shell):
-    step, _, failed = is_stopped_at_the_canary(shell, SLOW_FOLLOWER, r"follows broker \d, and")
-    print(step["message"], f"Writes failed on {len(failed)} of {PARTITIONS} partitions.", sep="\n")
+def test_a_slow_follower_holds_the_deployment(shell):
+    before = create_orders(shell)
+
+    def is_held(steps):
+        return steps[-1]["message"].startswith("held: writes are slow where")
+
+    steps, restarted, _ = deploy_to_leader_canary(shell, SLOW_FOLLOWER, status=130, interrupts=is_held)
+    assert restarted == [canary_of(steps)[0]]
+    deploy_to_leader_canary(shell, SLOW_FOLLOWER, "--cancel", 0)
+    assert shell.replica_lists() == before
 
 
 def test_a_build_that_stops_an_application_is_undone(shell):

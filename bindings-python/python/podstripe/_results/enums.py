@@ -416,6 +416,7 @@ ProbeReason = Literal[
     "stopped",
     "lostEvidence",
     "endangersData",
+    "slowFollower",
 ]
 """Why a broker has its status."""
 

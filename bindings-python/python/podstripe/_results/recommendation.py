@@ -59,7 +59,7 @@ class Recommendation(Answer):
     """The overview of the leader canary if that is preferred, or else of the first choice or of why there is none."""
     leader_canary: LeaderCanary | None = None
     """The canary that needs no pod, or `None` if the cluster has fewer than three live brokers."""
-    prefers_leader_canary: bool | None = None
+    prefers_leader_canary: bool = NOT_SET
     """Whether the leader canary is advised, because no pod works or the first choice would strain the disks."""
 
 

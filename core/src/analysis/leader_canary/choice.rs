@@ -123,8 +123,7 @@ impl<'a> Chooser<'a> {
                 return Ok(id);
             }
             let state = if self.judge.broker(id).is_some() { "not running" } else { "not registered" };
-            let field = "leaderCanaryBroker";
-            return Err(invalid(field, format!("{}: broker {id} is {state}", Name(field))).with_value(&id));
+            return Err(invalid("leaderCanaryBroker", format!("broker {id} is {state}")).with_value(&id));
         }
         let (fitness, quorum) = (self.fitness(), self.terms.quorum);
         live.retain(|id| !self.terms.excluded.contains(id));

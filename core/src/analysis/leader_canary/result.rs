@@ -81,7 +81,10 @@ impl LeaderCanary {
         if names.is_empty() {
             format!("broker {broker} leads no partition of an application")
         } else if self.substitutes > 0 {
-            format!("broker {broker} hosts no canary partition with traffic, so it leads {}", listed(&names))
+            format!(
+                "broker {broker} hosts no canary partition, or none with traffic, so it leads {}",
+                listed(&names)
+            )
         } else {
             format!("broker {broker} leads {}", listed(&names))
         }
@@ -97,7 +100,11 @@ impl LeaderCanary {
             let message = format!("{}, so no traffic tests the build; name another broker", self.describe());
             add(FindingCode::NoIsolatedPartition, Severity::Warning, message);
         } else if self.substitutes > 0 {
-            add(FindingCode::NoIsolatedPartition, Severity::Info, self.describe());
+            add(
+                FindingCode::NoIsolatedPartition,
+                Severity::Info,
+                format!("{}; a lower canary interval tests more topics", self.describe()),
+            );
         }
         if self.unprotected > 0 {
             let message = format!(

@@ -8,7 +8,7 @@ use super::{
     deployment::{Deployment, Member, MemberState},
     evidence::{coordinators_outside, is_unprobed, probing},
     inventory::Inventory,
-    leader_canary::{choose, released_seconds},
+    leader_canary::{choose, left_restricted, released_seconds},
     probation::{Probation, ProbationPhase},
     request::DeployRequest,
     result::DeployStep,
@@ -66,6 +66,9 @@ pub(super) fn begin(
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut findings);
         let mut deployment = new_deployment(request, observed, brokers, earlier);
         deployment.probation = canary.as_ref().map(|it| Probation::new(it, ProbationPhase::Planned));
+        if canary.is_some() {
+            findings.extend(left_restricted(&deployment, observed, judge));
+        }
         findings.extend(adopt_suspects(&mut deployment, observed, request.retry));
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);

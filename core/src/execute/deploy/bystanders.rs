@@ -68,8 +68,9 @@ impl Turn<'_, '_> {
                 return Some(Outcome::Advance(Event::BystanderReturned));
             }
             return Some(self.wait(&format!(
-                "held: {} failed with the old build; the soak starts again once that is repaired, or now if you retry",
-                named(brokers)
+                "held: {} failed with the old build; the soak starts again once that is repaired, or now if you retry{}",
+                named(brokers),
+                self.excess_leaders()
             )));
         }
         let symptom = symptom?;

@@ -21,10 +21,12 @@ use crate::{
     cluster::BrokerId,
     error::listed,
     execute::{
-        ProbeOutcome, ProbeSample, ProbeStatus, ProbeVerdict, ProbeWork, ProbedBroker, TrafficWork,
+        ProbeOutcome, ProbeReason, ProbeSample, ProbeStatus, ProbeVerdict, ProbeWork, ProbedBroker,
+        TrafficWork,
         observed::Observed,
         probe::{
             coordinators::{feature_targets, lacks_coordinators},
+            features::NO_COORDINATOR,
             memory::Memory,
             topic::{Apart, is_clear_of},
             trial::{Builds, Phase, Trial},
@@ -68,7 +70,10 @@ pub(super) fn probing(
 /// Returns the place of a leader canary in the probe's topic.
 fn apart(deployment: &Deployment, observed: &Observed<'_>) -> Option<Apart> {
     let broker = deployment.probation.as_ref()?.broker;
-    let others = deployment.ids(|it| it.id != broker && !is_unprobed(observed, it.id));
+    // Until the promotion, a broker with the build of an earlier deployment has no samples that count.
+    let is_usable =
+        |it: &Member| !is_unprobed(observed, it.id) && (!it.touched || deployment.state.is_promoted());
+    let others = deployment.ids(|it| it.id != broker && is_usable(it));
     // A broker that was down from the start has no partition.
     let follows = others.into_iter().find(|id| deployment.baseline.was_live(*id))?;
     Some(Apart { broker, follows })
@@ -167,6 +172,10 @@ pub(super) fn assess(
     if deployment.history.is_some() && deployment.state.failure().is_none() {
         experiment(deployment, request, &mut verdict);
     }
+    if deployment.is_restricted() && !request.canary_only {
+        // A leader canary is tested as a coordinator once it has its usual share.
+        verdict.warnings.retain(|warning| !warning.ends_with(NO_COORDINATOR));
+    }
     verdict.add_holds(&deployment.holds());
     (!verdict.brokers.is_empty()).then_some(verdict)
 }
@@ -227,7 +236,16 @@ pub(super) fn missing_evidence<'t>(turn: &Turn<'t, '_>) -> Option<&'t ProbedBrok
 
 /// Explains why the deployment holds, and how to end that.
 pub(super) fn hold(turn: &Turn<'_, '_>) -> Option<String> {
-    turn.comparison_hold().or_else(|| traffic_hold(turn))
+    turn.comparison_hold().or_else(|| traffic_hold(turn)).or_else(|| follower_hold(turn))
+}
+
+fn follower_hold(turn: &Turn<'_, '_>) -> Option<String> {
+    turn.evidence?.brokers.iter().find(|it| it.reason == ProbeReason::SlowFollower)?;
+    let Apart { broker, follows } = apart(turn.deployment, turn.observed)?;
+    Some(format!(
+        "held: writes are slow where broker {broker} follows broker {follows}; unless broker {follows} has trouble of \
+         its own, the build is a slow follower, so cancel the deployment with an undo command"
+    ))
 }
 
 fn traffic_hold(turn: &Turn<'_, '_>) -> Option<String> {

@@ -48,6 +48,9 @@ impl Turn<'_, '_> {
         if !down.is_empty() {
             return Ok(self.start(&down));
         }
+        if let Some(reason) = self.unrestored() {
+            return Ok(self.wait(&reason));
+        }
         // The soak counts only while the canary brokers lead.
         if self.deployment.must_soak()
             && self.comparison_hold().is_none()

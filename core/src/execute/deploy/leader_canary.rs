@@ -1,10 +1,11 @@
 //! Applies a leader canary to a deployment: when its partitions are chosen, and what the gate and the traffic check
 //! expect of it. `trust` and `leadership` make the cluster follow.
 
-use alloc::{borrow::Cow, format, string::String, vec::Vec};
+use alloc::{borrow::Cow, format, string::String, vec, vec::Vec};
 
 use super::{
     deployment::Deployment,
+    handed_back::MAX_TRIES,
     probation::{Probation, ProbationPhase},
     request::DeployRequest,
     result::DeployStep,
@@ -12,8 +13,8 @@ use super::{
 };
 use crate::{
     analysis::{
-        Doubts, FindingCode, Judge, LeaderCanary, LeaderCanaryTerms, Ledger, choose_leader_canary,
-        never_in_sync,
+        Doubts, Finding, FindingCode, Judge, LeaderCanary, LeaderCanaryTerms, Ledger, Severity,
+        choose_leader_canary, never_in_sync,
     },
     cluster::BrokerId,
     error::{Error, count_of, listed},
@@ -27,6 +28,8 @@ use crate::{
 
 /// The longest watch of the broker with its usual share. The slowest checks of the traffic take this long.
 const RELEASED_SECONDS: u64 = 120;
+/// A broker that is last in fewer lists than this, and never in the middle, may be so by chance.
+const MIN_LAST_PLACES: usize = 15;
 
 /// Returns how long the broker is watched with its usual share.
 pub(super) fn released_seconds(request: &DeployRequest) -> u64 {
@@ -108,7 +111,7 @@ impl Turn<'_, '_> {
         match probation.phase {
             ProbationPhase::Planned => {}
             ProbationPhase::Restricted => {
-                return Ok(self.uncontained(probation).map(|reason| self.wait(&reason)));
+                return Ok(self.uncontained().map(|reason| self.wait(&reason)));
             }
             ProbationPhase::Released => return Ok(None),
         }
@@ -132,19 +135,42 @@ impl Turn<'_, '_> {
         Ok(Some(Outcome::Report(DeployStep { leader_canary: Some(canary), ..step })))
     }
 
-    /// Names the partitions that the broker should have given up, and has not.
-    fn uncontained(&self, probation: &Probation) -> Option<String> {
+    /// Names the partitions that a restricted broker leads or would be elected for, although they are not chosen.
+    fn not_handed_over(&self, min_replicas: usize) -> Option<String> {
+        let probation = self.deployment.probation.as_ref().filter(|_| self.deployment.is_restricted())?;
         let broker = probation.broker;
         let mut names = Vec::new();
-        for (topic, now) in self.observed.partitions().filter(|(_, now)| now.replicas.len() > 1) {
+        for (topic, now) in self.observed.partitions().filter(|(_, now)| now.replicas.len() >= min_replicas) {
             let leads = now.leader == Leader::Broker(broker) || now.replicas.first() == Some(&broker);
             if leads && !probation.is_chosen(&topic.name, now.partition) {
                 names.push(format!("{}-{}", brief(&topic.name), now.partition));
             }
         }
-        (!names.is_empty() && !self.request.allow_uncontained).then(|| {
+        (!names.is_empty()).then(|| format!("broker {broker} has not handed over {}", listed(&names)))
+    }
+
+    /// Explains why the broker may not restart yet, if it may not. The first step has reported the single replicas.
+    fn uncontained(&self) -> Option<String> {
+        let what = self.not_handed_over(2).filter(|_| !self.request.allow_uncontained)?;
+        Some(format!("{what}: no other replica is in sync, or Kafka rejects the new order"))
+    }
+
+    /// Returns a remark for the message of the soak or of a hold, or nothing if the broker leads only what it should.
+    pub(super) fn excess_leaders(&self) -> String {
+        self.not_handed_over(1).map(|what| format!("; {what}")).unwrap_or_default()
+    }
+
+    /// Names the partitions whose original order Kafka rejects. The broker cannot be judged with its usual share then.
+    pub(super) fn unrestored(&self) -> Option<String> {
+        self.deployment.probation.as_ref().filter(|_| !self.deployment.state.is_undoing())?;
+        let mut names = Vec::new();
+        for (topic, entries) in &self.deployment.reordered {
+            let stuck = entries.iter().filter(|(_, it)| it.tries >= MAX_TRIES && it.latest() == it.original);
+            names.extend(stuck.map(|(partition, _)| format!("{}-{partition}", brief(topic))));
+        }
+        (!names.is_empty()).then(|| {
             format!(
-                "broker {broker} could not hand over {}: no other replica is in sync, or Kafka rejects the new order",
+                "Kafka rejects the original replica order of {}; uncordon or register their brokers",
                 listed(&names)
             )
         })
@@ -156,6 +182,36 @@ impl Turn<'_, '_> {
         let led = self.observed.partitions().filter(|(_, now)| now.leader == Leader::Broker(broker)).count();
         let all = count_of("partition", self.observed.partitions().count());
         let usual = if self.deployment.is_restricted() { "" } else { "its usual " };
-        Some(format!("broker {broker}, which leads {usual}{led} of {all}"))
+        Some(format!("broker {broker}, which leads {usual}{led} of {all}{}", self.excess_leaders()))
     }
+}
+
+/// Warns of a broker whose lists look like those of a leader canary. Its deployment may have another journal.
+pub(super) fn left_restricted(
+    deployment: &Deployment,
+    observed: &Observed<'_>,
+    judge: &Judge<'_>,
+) -> Option<Finding> {
+    let index = judge.index();
+    // How often each broker is first, in the middle and last.
+    let mut places = vec![[0_usize; 3]; index.ids().len()];
+    for (topic, now) in observed.partitions().filter(|(_, now)| now.replicas.len() > 2) {
+        let order = deployment.original_order(topic, now);
+        for (at, id) in order.iter().enumerate() {
+            let Some([first, middle, last]) = index.place(*id).and_then(|it| places.get_mut(it)) else {
+                continue;
+            };
+            *first += usize::from(at == 0);
+            *middle += usize::from(at > 0 && at + 1 < order.len());
+            *last += usize::from(at + 1 == order.len());
+        }
+    }
+    let (id, _) = index.ids().iter().zip(places).find(|(id, [first, middle, last])| {
+        *middle == 0 && *last >= MIN_LAST_PLACES.max(3 * first) && judge.takes_leaders(**id)
+    })?;
+    let message = format!(
+        "broker {id} is last in most of its replica lists; if it is the leader canary of an unfinished deployment, \
+         resume or cancel that with its own journal, and otherwise balance the leaders first"
+    );
+    Some(Finding::new(FindingCode::LeaderSkew, Severity::Warning, message).with_brokers([*id].into()))
 }

@@ -8,7 +8,7 @@
 //! 4. A partition that someone else changes is theirs. While it moves it is left alone, and its new list is the original.
 //!    While the reassignments cannot be listed, any partition may be moving, so no list is changed.
 //! 5. A leader canary is first in the lists that are chosen for it, and last in all others. A soak is long, so this goal
-//!    comes before the fourth: if a move would let that broker lead, its target is reordered and keeps its members.
+//!    comes before the fourth: if a move would put that broker further ahead, its target is reordered and keeps its members.
 //!
 //! The wanted order is a function of the original order and of the [`Trust`] in each replica. Every step compares it with
 //! the cluster, so handing back and restoring are the same operation.
@@ -184,8 +184,9 @@ impl<'a> Place<'_, 'a> {
     fn reorders_move(&self, stored: Option<&Reorder>) -> bool {
         let Self { topic, now, .. } = *self;
         let Some(broker) = self.deployment.probation.as_ref().map(|it| it.broker) else { return false };
-        let leads = now.leader == Leader::Broker(broker) || now.replicas.first() == Some(&broker);
-        leads && self.trusts.of(&topic.name, now.partition, broker).is_lasting()
+        let is_ahead = now.target().iter().rev().skip(1).any(|id| *id == broker);
+        (is_ahead || now.leader == Leader::Broker(broker))
+            && self.trusts.of(&topic.name, now.partition, broker).is_lasting()
             || stored.is_some_and(|it| it.describes(topic, now))
     }
 

@@ -49,7 +49,7 @@
 //! | Before the promotion, the cluster cannot be read, and there is an undo command | failure | `unreadable` |
 //! | In the soak, a bystander fails | hold until it is in sync, without checks | `bystanders` |
 //! | An application stops at its first contact with the new build, or its offsets cannot be read | hold, with a hand-back | `evidence`, `experiment` |
-//! | Other traffic from the baseline is missing | hold | `evidence` |
+//! | Other traffic from the baseline is missing, or writes are slow where a leader canary follows | hold | `evidence` |
 //! | A broker's configs or replicas endanger data | hold, with a hand-back | `comparison` |
 //!
 //! | State | Event | Next |

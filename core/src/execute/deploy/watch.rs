@@ -90,9 +90,13 @@ impl Turn<'_, '_> {
         if !others.is_empty() && is_tested && must_ask {
             let exposure = self.exposure()?;
             let but = exposure.as_ref().map(|it| format!(", but {}", it.message)).unwrap_or_default();
-            let first = match self.leader_canary_load().filter(|_| is_restricted) {
-                Some(canary) => format!("give {canary}, its usual share and "),
-                None => String::new(),
+            let first = if is_restricted {
+                format!(
+                    "restore the leaders of {}, judge it again, and ",
+                    named(&self.deployment.ids(|it| it.canary))
+                )
+            } else {
+                String::new()
             };
             let message = format!("the soak passed{but}; next, {first}deploy to {}", named(&others));
             let excess = exposure.filter(|it| it.code == FindingCode::ExposureTooHigh);

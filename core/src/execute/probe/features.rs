@@ -16,6 +16,9 @@ use super::{
 };
 use crate::{cluster::BrokerId, error::listed};
 
+/// Why a feature is not tested on the new build, although the cluster has it.
+pub(in crate::execute) const NO_COORDINATOR: &str = "no broker with the new build has a coordinator";
+
 /// The recent tests of all brokers, in time order.
 pub(super) struct Features<'a> {
     tests: &'a [&'a ProbeSample],
@@ -72,9 +75,7 @@ impl<'a> Features<'a> {
         let target = self.planned.iter().find(|target| target.broker == broker);
         if !target.map_or(!own.is_empty(), |target| target.includes(feature)) {
             if target.is_some() {
-                self.untested
-                    .entry(feature)
-                    .or_insert_with(|| "no broker with the new build has a coordinator".into());
+                self.untested.entry(feature).or_insert_with(|| NO_COORDINATOR.into());
             }
             return None;
         }

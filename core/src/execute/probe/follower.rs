@@ -33,12 +33,15 @@ impl Trial<'_> {
         let plain = samples.iter().filter(|it| it.feature.is_none() && it.at_millis >= since);
         let followed = Trial { builds, ..self }.probe(Some(plain.collect()), &[], memory);
         let Some(row) = followed.brokers.first() else { return };
-        // A follower can only delay writes. Any other trouble may be the leader's own, and just keeps the canary from passing.
-        let is_delay = matches!(row.reason, ProbeReason::Slow | ProbeReason::Stalls);
-        let status = if is_delay { row.status } else { row.status.min(ProbeStatus::Inconclusive) };
-        if verdict.brokers.iter().any(|own| own.broker == broker && own.status < status) {
+        // The samples cannot tell the follower from the leader, so they never make the build bad.
+        let is_slow =
+            row.status == ProbeStatus::Bad && matches!(row.reason, ProbeReason::Slow | ProbeReason::Stalls);
+        let is_good =
+            verdict.brokers.iter().any(|own| own.broker == broker && own.status == ProbeStatus::Good);
+        if is_slow || is_good && row.status != ProbeStatus::Good {
+            let reason = if is_slow { ProbeReason::SlowFollower } else { row.reason };
             let message = format!("follows broker {follows}, and {}", row.message);
-            verdict.overrule(broker, (status, row.reason, message));
+            verdict.overrule(broker, (ProbeStatus::Inconclusive, reason, message));
         }
     }
 }

@@ -13,7 +13,7 @@
 
 mod comparison;
 pub(super) mod coordinators;
-mod features;
+pub(super) mod features;
 mod follower;
 pub(super) mod judge;
 mod latency;

@@ -54,6 +54,8 @@ pub enum ProbeReason {
     LostEvidence,
     /// Since its restart, the broker has a config that endangers data, or has lost records.
     EndangersData,
+    /// Writes are slow where a leader canary is a follower. It or the partition's leader may be the cause.
+    SlowFollower,
 }
 
 impl ProbeReason {
@@ -64,7 +66,7 @@ impl ProbeReason {
 
     /// Returns whether a deployment holds until the cause is gone, disregarded or accepted.
     pub(in crate::execute) const fn holds(self) -> bool {
-        matches!(self, Self::Stopped | Self::LostEvidence | Self::EndangersData)
+        matches!(self, Self::Stopped | Self::LostEvidence | Self::EndangersData | Self::SlowFollower)
     }
 }
 

@@ -50,7 +50,6 @@ pub struct Recommendation {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub leader_canary: Option<LeaderCanary>,
     /// Whether the leader canary is advised, because no pod works or the first choice would strain the disks.
-    #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub prefers_leader_canary: bool,
 }
 

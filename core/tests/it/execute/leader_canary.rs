@@ -105,12 +105,14 @@ fn the_broker_follows_one_partition_of_the_probe_and_the_others_are_the_baseline
 }
 
 #[test]
-fn a_slow_follower_is_bad_but_the_errors_of_its_leader_are_not_its_fault() {
+fn trouble_where_the_broker_follows_keeps_it_from_passing_but_may_be_the_fault_of_the_leader() {
     let mut deployer = three_brokers(30);
     deployer.until(is_soaking);
     deployer.serves = |id, _, _| (ProbeOutcome::Ok, if id == 1 { 500 } else { 5 });
-    let failure = "the soak failed: broker 2 follows broker 1, and broker 1 has a median latency of 500 ms";
-    assert!(deployer.finish().message.starts_with(failure));
+    let step = deployer.finish();
+    assert!(step.message.starts_with("waited 120 s: held: writes are slow where broker 2 follows broker 1;"));
+    assert!(step.evidence.unwrap().message.contains("broker 1 has a median latency of 500 ms"));
+    assert_eq!(deployer.ran, [(ActionKind::Restart, 2)]);
 
     let mut deployer = three_brokers(30);
     deployer.until(is_soaking);
@@ -180,8 +182,7 @@ fn canary_only_leaves_the_broker_restricted_until_the_deployment_goes_on_or_is_c
         let mut deployer = three_brokers(30);
         deployer.request.canary_only = true;
         let step = deployer.until(|step| step.awaits_promotion);
-        let next =
-            "give broker 2, which leads 3 of 42 partitions, its usual share and deploy to brokers 1, 3";
+        let next = "restore the leaders of broker 2, judge it again, and deploy to brokers 1, 3";
         assert_eq!(step.message, format!("the soak passed; next, {next}"));
         deployer.crash();
         // The journal has the leader canary, so the option need not be repeated.
@@ -211,7 +212,7 @@ fn substitutes_stand_in_for_canary_partitions_without_traffic() {
     let mut deployer = three_brokers(30);
     deployer.idle = [9, 19, 29].into();
     let step = deployer.until(|step| step.message.starts_with("during the soak"));
-    let leads = "broker 2 hosts no canary partition with traffic, so it leads t-9, t-19, t-28";
+    let leads = "broker 2 hosts no canary partition, or none with traffic, so it leads t-9, t-19, t-28";
     assert_eq!(step.message, format!("during the soak, {leads}"));
     deployer.until(is_soaking);
     assert_eq!(led_by(&deployer, 2, "t"), [9, 19, 28]);
@@ -222,8 +223,45 @@ fn substitutes_stand_in_for_canary_partitions_without_traffic() {
 fn no_broker_restarts_while_kafka_rejects_the_new_order() {
     let mut deployer = Deployer { rejects_reassignments: true, ..three_brokers(30) };
     let step = deployer.finish();
-    assert!(step.message.contains("broker 2 could not hand over __consumer_offsets-1, "), "{}", step.message);
+    assert!(step.message.contains("broker 2 has not handed over __consumer_offsets-1, "), "{}", step.message);
     assert_eq!(deployer.ran, []);
+}
+
+#[test]
+fn no_other_broker_restarts_while_kafka_rejects_the_original_order() {
+    let mut deployer = three_brokers(30);
+    deployer.until(is_soaking);
+    deployer.rejects_reassignments = true;
+    assert!(
+        deployer
+            .finish()
+            .message
+            .contains("Kafka rejects the original replica order of __consumer_offsets-0")
+    );
+    assert_eq!(deployer.ran.len(), 1);
+    deployer.rejects_reassignments = false;
+    assert_eq!(deployer.finish().status, StepStatus::Done);
+    assert_restored(&deployer);
+}
+
+#[test]
+fn a_partition_that_the_broker_cannot_give_up_is_named() {
+    let mut deployer = three_brokers(30);
+    deployer.until(is_soaking);
+    deployer.kafka = deployer.kafka.with("single", &[&[2]], 10);
+    assert!(deployer.until(|_| true).message.ends_with("; broker 2 has not handed over single-0"));
+}
+
+#[test]
+fn a_deployment_with_another_journal_warns_of_a_broker_that_is_still_restricted() {
+    let mut deployer = three_brokers(30);
+    deployer.until(is_soaking);
+    deployer.journal = None;
+    deployer.crash();
+    let findings = deployer.until(|_| true).findings;
+    assert!(
+        findings.iter().any(|it| it.message.starts_with("broker 2 is last in most of its replica lists"))
+    );
 }
 
 #[test]
@@ -260,6 +298,20 @@ fn a_new_deployment_starts_with_the_broker_that_has_the_failed_build() {
     assert_eq!((canary.broker, canary.led.part, canary.usually_led.part), (3, 3, 14));
     assert_eq!(deployer.finish().status, StepStatus::Done);
     assert_restored(&deployer);
+}
+
+#[test]
+fn a_failed_build_on_a_second_broker_does_not_keep_the_next_canary_from_passing() {
+    let mut deployer = three_brokers(30);
+    deployer.request.has_undo = false;
+    deployer.until(|step| step.deployed.len() > 1);
+    deployer.request.cancel = true;
+    deployer.finish();
+    (deployer.request.cancel, deployer.request.memory) = (false, None);
+    (deployer.request.build, deployer.request.leader_canary_broker) = ("v3".into(), Some(2));
+    deployer.kafka.now += 200;
+    deployer.events.clear();
+    assert_eq!(deployer.finish().message, "deployed to 3 brokers");
 }
 
 #[test]

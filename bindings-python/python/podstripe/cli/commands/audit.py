@@ -10,6 +10,7 @@ from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
 from ..framework.options import number, option
 from ..framework.run import Run
+from ..io.paused import warn_of_leader_canary
 
 
 @command(*FINDINGS)
@@ -54,4 +55,6 @@ def audit(
         report = cluster.audit(
             replication_factor=replication_factor, allow_empty=allow_empty, max_disk_percent=max_disk_percent
         )
+    if any(it.code == "LEADER_SKEW" for it in report.causes):
+        warn_of_leader_canary()
     return Result(report, lambda page: write_audit(page, report, cluster))

@@ -13,6 +13,7 @@ from ..framework.options import PROBE, file, number, option, seconds
 from ..framework.probe_options import ProbeOptions, naming_thresholds
 from ..framework.session import IgnoreClusterRule, Session, TakeOver, changing, resumable
 from ..framework.shared import Voters
+from ..io.paused import DEPLOY_JOURNAL
 from ..layout.listing import ids
 from ..layout.page import say
 from .rollout import AllowDowntime, LeaderCanary, LeaderCanaryBroker, Margin, MaxExposure, PodOrder
@@ -58,7 +59,7 @@ def deploy(
     cancel: Annotated[
         bool, option("--cancel", "End the deployment, run --undo if given, and restore the replica order.")
     ] = False,
-    journal: Annotated[Path, file("--journal", "State of the deployment.")] = Path("deploy.journal"),
+    journal: Annotated[Path, file("--journal", "State of the deployment.")] = DEPLOY_JOURNAL,
     at_once: Annotated[int | None, number("--at-once", "Maximum brokers per step. [default: 1]")] = None,
     margin: Margin = None,
     pod_order: PodOrder = None,
@@ -164,7 +165,9 @@ def deploy(
             warn=say,
             **shared,
         )
-    if step.status != "confirm":
+    if session.dry_run and step.status == "cancelled" and step.journal is not None and not session.as_json:
+        say(f"would cancel the deployment of {journal}")
+    elif step.status != "confirm":
         log.write_end(step)
     elif session.dry_run:
         log.write_review(step, canary_only=canary_only)

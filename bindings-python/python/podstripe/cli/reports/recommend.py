@@ -44,6 +44,8 @@ def write_recommendation(
     findings.sort(key=lambda it: (it.code != "LITTLE_BENEFIT", SEVERITIES.index(it.severity)))
     if findings or overview.not_checked:
         page.lines([BLANK])
+        if canary and any(it.code == "NO_WORKING_POD" for it in findings):
+            page.paragraph("the leader canary works on the cluster as it is; only a pod needs more:", Tone.QUIET)
         write_finding_rows(page, findings)
         write_not_checked(page, overview.not_checked)
     if found.current is not None and all(it.tradeoff != "current" for it in found.choices):
@@ -56,6 +58,7 @@ def write_recommendation(
     end = []
     if canary:
         pod = "for the pod, run this again with --choice 1. Otherwise " if choice else ""
+        pod += "nothing was written, because a leader canary needs no files; " if is_written else ""
         end = next_step(page, f"{pod}deploy each build with", leader_canary_command(canary, server))
     elif is_written and choice:
         if reads_default_file():

@@ -1,0 +1,23 @@
+"""Notices a deployment in the working directory whose leader canary has not got its leaders back."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from pathlib import Path
+
+from ... import PodstripeError, deploy_step, snapshot
+from ..layout.page import say
+
+DEPLOY_JOURNAL = Path("deploy.journal")
+
+
+def warn_of_leader_canary() -> None:
+    """Warns that the leaders are uneven on purpose. A journal that cannot be read is left for `deploy` to report."""
+    with suppress(OSError, UnicodeError, PodstripeError):
+        journal = DEPLOY_JOURNAL.read_text(encoding="utf-8")
+        unread = snapshot(unknown=[{"what": "brokers", "why": "not read"}])
+        if deploy_step(unread, 0, "", journal=journal, inspects_brokers=True).is_restricted:
+            say(
+                f"warning: {DEPLOY_JOURNAL} has an unfinished deployment whose leader canary must lead only a few "
+                "partitions; finish or cancel it before you balance leaders"
+            )
