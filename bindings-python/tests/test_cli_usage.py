@@ -59,7 +59,7 @@ def test_the_short_help_names_every_command(arguments):
 
 
 def test_the_short_help_keeps_defaults():
-    assert "Time to watch the canary pod. [default: 10m]" in podstripe("deploy", "-h").out
+    assert "Time to watch the canary. [default: 10m]" in podstripe("deploy", "-h").out
 
 
 def test_every_usage_line_has_the_conventional_notation():

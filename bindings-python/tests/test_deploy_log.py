@@ -120,7 +120,7 @@ def test_the_end_sums_up_the_whole_run(capfd, clock):
         "  new build  4,5",
         "  time       2 min 5 s in this call",
         "  probe      passed on 4",
-        "             5 served requests; only the canary pod waits for a comparison of latency",
+        "             5 served requests; only the canary waits for a comparison of latency",
         "  traffic    80% was judged",
         "done: deployed",
     ]

@@ -189,7 +189,7 @@ def test_a_deployment_without_a_canary_names_the_leader_canary():
 
 def test_audit_warns_that_the_skew_of_an_unfinished_deployment_is_intended(root, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    Path("cluster.json").write_text(snapshot({"t": [[1, 3, 2], [3, 1, 2]] * 15}))
+    Path("cluster.json").write_text(snapshot({"t": [[1, 3, 2], [3, 1, 2]] * 150}))
     assert "unfinished" not in podstripe("audit", "--snapshot", "cluster.json").err
     Path("deploy.journal").write_bytes((root / "tests/compat/deploy-journal-7.json").read_bytes())
     assert "deploy.journal has an unfinished deployment" in podstripe("audit", "--snapshot", "cluster.json").err
