@@ -151,7 +151,7 @@ def test_the_time_to_reorder_5000_partitions(shell):
     until("every partition has a leader", lambda: len(leaders(shell)) >= 5000, 600)
     shell.wait_for_replicas()
     before = shell.replica_lists()
-    time.sleep(30)
+    time.sleep(10)
 
     def has_share(steps):
         return "its usual" in steps[-1]["message"]

@@ -4,7 +4,7 @@ use alloc::format;
 
 use super::{
     memory::Memory,
-    request::ProbeSample,
+    request::{ProbeOutcome, ProbeSample},
     status::{ProbeReason, ProbeStatus},
     topic::Apart,
     trial::{Builds, Phase, Trial},
@@ -30,7 +30,15 @@ impl Trial<'_> {
             return;
         };
         let builds = &Builds { new: [(follows, since)].into(), old: self.builds.old.clone(), ..*self.builds };
-        let plain = samples.iter().filter(|it| it.feature.is_none() && it.at_millis >= since);
+        if self.now < builds.calm_millis {
+            memory.totals.remove(&follows);
+        }
+        // A follower can only delay writes. An error is the leader's own, as after a crash.
+        let plain = samples.iter().filter(|it| {
+            it.feature.is_none()
+                && it.at_millis >= since
+                && matches!(it.outcome, ProbeOutcome::Ok | ProbeOutcome::Timeout)
+        });
         let followed = Trial { builds, ..self }.probe(Some(plain.collect()), &[], memory);
         let Some(row) = followed.brokers.first() else { return };
         // The samples cannot tell the follower from the leader, so they never make the build bad.

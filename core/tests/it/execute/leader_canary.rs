@@ -124,6 +124,17 @@ fn trouble_where_the_broker_follows_keeps_it_from_passing_but_may_be_the_fault_o
 }
 
 #[test]
+fn the_broker_passes_after_a_crash_of_the_broker_that_it_follows() {
+    let mut deployer = three_brokers(30);
+    deployer.until(is_soaking);
+    let now = deployer.kafka.now;
+    deployer.events.extend([(now + 5, 1, false), (now + 30, 1, true)]);
+    deployer.until(|step| step.message.starts_with("held: broker 1 failed"));
+    deployer.until(has_usual_share);
+    assert!(deployer.kafka.now < now + 80, "{}", deployer.kafka.now - now);
+}
+
+#[test]
 fn a_bad_build_is_undone_before_it_leads_anything_else() {
     let builds: [(fn(&mut Deployer), &str); 4] = [
         (|it| it.serves = fails, "broker 2 failed"),
