@@ -6,8 +6,9 @@ import time
 
 import pytest
 from application import plain_writer, reader, running, use_transactions
-from builds import BUILDS, QUICK, STOPPING, Build, comparison_of
+from builds import BUILDS, STOPPING, Build, comparison_of
 from cluster import Cluster, until
+from confluent_kafka.admin import AdminClient
 from leader_canary import (
     ORDERS,
     PARTITIONS,
@@ -18,7 +19,8 @@ from leader_canary import (
     is_stopped_at_the_canary,
     leaders,
 )
-from records import Writer
+from records import Writer, client
+from shell import Shell
 
 GOOD = Build("good", "")
 SLOW_FOLLOWER = Build("", "", {"replica.fetch.min.bytes": "100000000", "replica.fetch.wait.max.ms": "1000"})
@@ -143,21 +145,30 @@ def test_a_crash_of_the_active_controller_is_not_blamed_on_the_build(shell):
     deploy_to_leader_canary(shell, GOOD, "--cancel", 0)
 
 
-def test_the_time_to_reorder_5000_partitions(shell):
-    """Prints the two times for which a deployment waits. It runs last, because it leaves the brokers busy."""
+def test_the_time_to_reorder_5000_partitions(cluster, tmp_path):
+    """Prints the two times for which a deployment waits. It runs last, because it leaves its topics."""
+    shell = Shell(cluster, tmp_path)
     size = "--partitions 100 --replication-factor 3"
     for number in range(50):
         shell(f"kafka-topics.sh --create --topic t{number} {size} --bootstrap-server $KAFKA")
-    until("every partition has a leader", lambda: len(leaders(shell)) >= 5000, 600)
-    shell.wait_for_replicas()
-    before = shell.replica_lists()
+    admin = AdminClient(client(cluster.bootstrap))
+
+    def replica_lists():
+        topics = admin.list_topics(timeout=60).topics.items()
+        return {(name, id): it.replicas for name, topic in topics for id, it in topic.partitions.items()}
+
+    def has_all_logs():
+        return all(len(list(cluster.home.glob(f"{id}*/t[0-9]*/partition.metadata"))) == 5000 for id in cluster.racks)
+
+    until("the brokers have created the logs", has_all_logs, 600)
     time.sleep(10)
+    before = replica_lists()
 
     def has_share(steps):
-        return "its usual" in steps[-1]["message"]
+        return "leads its usual" in steps[-1]["message"]
 
-    steps, _, _ = deploy_to_leader_canary(shell, GOOD, f"{QUICK} --no-probe --soak 20s", 130, interrupts=has_share)
-    assert shell.replica_lists() == before
+    steps, _, _ = deploy_to_leader_canary(shell, GOOD, "--no-probe --soak 20s", 130, interrupts=has_share)
+    assert replica_lists() == before
     chosen = next(it["at"] for it in steps if it["message"].startswith("during the soak"))
     restarting = next(it["at"] for it in steps if it["message"].startswith("deploying to"))
     soaked = max(at for at, it in enumerate(steps) if it["message"].startswith("watching") and not has_share([it]))

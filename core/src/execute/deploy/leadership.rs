@@ -29,6 +29,10 @@ use crate::{
     state::{Leader, PartitionState, TopicState},
 };
 
+/// The most partitions that one step changes for a leader canary, which reorders most lists of its broker. Each writes
+/// one record, so this is half of what the controller allows in one request.
+const MAX_PROBATION_ACTIONS: usize = 5_000;
+
 /// What one partition needs.
 struct Change<'a> {
     topic: &'a str,
@@ -123,12 +127,13 @@ impl<'a> Leadership<'a> {
     pub(super) fn commit(self, deployment: &mut Deployment, observed: &Observed<'_>) -> Vec<ClusterAction> {
         // A topic that is only hidden keeps its entries.
         let is_complete = observed.snapshot.has_all_topics();
+        let limit = if deployment.probation.is_some() { MAX_PROBATION_ACTIONS } else { MAX_ACTIONS };
         let mut earlier = core::mem::take(&mut deployment.reordered);
         let (mut actions, mut elections, mut kept) = (Vec::new(), Vec::new(), self.kept);
         for (at, Change { topic, partition, mut entry, reorders, elects, .. }) in
             self.changes.into_iter().enumerate()
         {
-            if at >= MAX_ACTIONS {
+            if at >= limit {
                 let stored = earlier.get_mut(topic).and_then(|it| it.remove(&partition));
                 kept.extend(stored.map(|it| (topic, partition, it)));
                 continue;
