@@ -370,35 +370,42 @@ impl FindingCode {
             | Self::UnavailableBrokerKept
             | Self::ThrottleLeftBehind => &[Warning, Info],
             Self::DirectoryMove | Self::PlanStale => &[Error, Info],
-            Self::AlreadyUnderMinIsr
-            | Self::BrokerNotCordoned
-            | Self::DemotedBroker
-            | Self::DiskSkew
-            | Self::CordonAddsMoves
-            | Self::DiskUseHigh
-            | Self::HotLeader
-            | Self::RackDependency
-            | Self::RackRetiring
-            | Self::UnreplicatedTopic
-            | Self::EmptyBrokerFilled
-            | Self::GoalNotRecorded
-            | Self::ExposureBelowIntended
-            | Self::ExposureCanGrow
-            | Self::Fragile
-            | Self::IsolationPending
-            | Self::UnknownExemption
-            | Self::LeadersNotPreferred
-            | Self::LimitReached
-            | Self::NoOp
-            | Self::NoSpareRack
-            | Self::PlanWithheld
-            | Self::PodIdle
-            | Self::ShorterPlan
-            | Self::TieredFollowers
-            | Self::UnderusedBroker
-            | Self::WriteRateUnknown => &[Info],
+            _ if self.is_only_info() => &[Info],
             _ => &[Warning],
         }
+    }
+
+    const fn is_only_info(self) -> bool {
+        matches!(
+            self,
+            Self::AlreadyUnderMinIsr
+                | Self::BrokerNotCordoned
+                | Self::DemotedBroker
+                | Self::DiskSkew
+                | Self::CordonAddsMoves
+                | Self::DiskUseHigh
+                | Self::HotLeader
+                | Self::RackDependency
+                | Self::RackRetiring
+                | Self::UnreplicatedTopic
+                | Self::EmptyBrokerFilled
+                | Self::GoalNotRecorded
+                | Self::ExposureBelowIntended
+                | Self::ExposureCanGrow
+                | Self::Fragile
+                | Self::IsolationPending
+                | Self::UnknownExemption
+                | Self::LeadersNotPreferred
+                | Self::LimitReached
+                | Self::NoOp
+                | Self::NoSpareRack
+                | Self::PlanWithheld
+                | Self::PodIdle
+                | Self::ShorterPlan
+                | Self::TieredFollowers
+                | Self::UnderusedBroker
+                | Self::WriteRateUnknown
+        )
     }
 
     const fn is_only_a_cause(self) -> bool {

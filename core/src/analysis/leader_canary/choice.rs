@@ -91,7 +91,7 @@ struct Candidate<'a> {
     round: usize,
 }
 
-impl<'a> Chooser<'a> {
+impl Chooser<'_> {
     fn is_exempt(&self, topic: &TopicState) -> bool {
         is_internal(&topic.name)
             || self.exemptions.keeps_out(&topic.name)

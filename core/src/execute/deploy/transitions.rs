@@ -160,13 +160,12 @@ impl Deployment {
             Event::BuildConfirmed => at(Stage::Elect),
             Event::LeadersElected => at(Stage::Settle),
             Event::Settled | Event::RepeatDue => at(Stage::Gate),
-            Event::CanaryDeployed => Position::Soak,
+            Event::CanaryDeployed | Event::BystanderFailed => Position::Soak,
             Event::SoakPassed => Position::Approval,
             Event::EvidenceOutdated => {
                 self.soaked = true;
                 Position::Soak
             }
-            Event::BystanderFailed => Position::Soak,
             Event::BystanderReturned => {
                 self.end_outage(now);
                 Position::Soak

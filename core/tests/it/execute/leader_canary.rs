@@ -15,6 +15,8 @@ use super::{
 };
 use crate::support::{Dice, files, quick_or_long};
 
+type Fault = fn(&mut Deployer);
+
 const OFFSETS: &str = "__consumer_offsets";
 
 fn striped(count: usize) -> Vec<&'static [i32]> {
@@ -136,7 +138,7 @@ fn the_broker_passes_after_a_crash_of_the_broker_that_it_follows() {
 
 #[test]
 fn a_bad_build_is_undone_before_it_leads_anything_else() {
-    let builds: [(fn(&mut Deployer), &str); 4] = [
+    let builds: [(Fault, &str); 4] = [
         (|it| it.serves = fails, "broker 2 failed"),
         (|it| it.serves = |_, is_new, _| (ProbeOutcome::Ok, if is_new { 500 } else { 5 }), "median latency"),
         (|it| it.writes = |_, is_new| if is_new { 0 } else { 5 }, "got 0 records for t-9"),
@@ -162,8 +164,7 @@ fn a_bad_build_is_undone_before_it_leads_anything_else() {
 
 #[test]
 fn a_build_that_fails_only_with_its_usual_share_reaches_no_second_broker() {
-    let faults: [fn(&mut Deployer); 3] =
-        [|it| it.serves = fails, |it| it.distort = blocking, |it| it.check_code = 1];
+    let faults: [Fault; 3] = [|it| it.serves = fails, |it| it.distort = blocking, |it| it.check_code = 1];
     for fault in faults {
         let mut deployer = three_brokers(30);
         deployer.request.has_check = true;
@@ -386,7 +387,7 @@ impl World {
     }
 
     fn brokers(&self, dice: &mut Dice, count: usize) -> Vec<i32> {
-        dice.brokers(&Vec::from_iter(self.deployer.kafka.nodes.keys().copied()), count)
+        dice.brokers(&self.deployer.kafka.nodes.keys().copied().collect::<Vec<_>>(), count)
     }
 
     fn create(&mut self, dice: &mut Dice, name: &str) {
