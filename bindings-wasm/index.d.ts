@@ -408,7 +408,10 @@ export interface Cluster {
    * Returns the cluster with more brokers, whose disks are empty. No replica moves: `fill` plans that.
    * @param brokers The number of new brokers, which get the next free ids. Or else a list of ids or brokers.
    */
-  addBrokers(brokers: number | Exclude<BrokersLike, string | Cluster>, options?: NewBrokerOptions | null): Cluster;
+  addBrokers(
+    brokers: number | readonly number[] | Exclude<BrokersLike, string | Cluster>,
+    options?: NewBrokerOptions | null,
+  ): Cluster;
   /**
    * Returns the cluster as it is once some brokers, a rack or a pod have failed, and Kafka has elected leaders. The
    * brokers are fenced, leave every ISR that has another member, and report no sizes.

@@ -1071,7 +1071,7 @@ export interface Overview {
   text: string;
   /** One entry for each cause of findings, the most severe first. */
   risks?: OverviewRisk[];
-  /** A few short figures to show in large type. Only an audit, and a plan that changes something, have them. */
+  /** A few short figures to show in large type. Only an audit, a plan that changes something, and the blast radius of selected brokers have them. */
   figures?: OverviewFigure[];
 }
 /** One line of an overview. */

@@ -51,7 +51,7 @@ def test_the_report_answers_first() -> None:
     assert (ended.code, ended.err) == (0, "")
     rows = ended.out.splitlines()
     assert rows[:3] == [
-        "plan to isolate: 9 partitions change; needs attention: no spare, quorum",
+        "plan to isolate: 9 partitions change; needs attention: no spare broker, controller quorum",
         "",
         "  copies     14 replicas, 2.5 MB (2503345 bytes)",
     ]

@@ -79,3 +79,19 @@ def test_results_name_the_brokers_that_are_down_avoided_or_empty():
     for result in (cluster.audit(), planned, cluster.validate(planned)):
         assert {it.broker: it.down for it in result.doubtful} == {1: True, 2: False, 9: True}
     assert [(it.rack, it.replicas) for it in planned.load if it.broker == 20] == [("new", 0)]
+
+
+def test_the_figures_of_a_failure_count_what_stops():
+    lists = [[1, 2, 3], [2, 3, 4], [1, 2], [3, 4, 1], [3, 4]]
+    rows = [{"partition": at, "replicas": ids, "leader": ids[0], "isr": ids} for at, ids in enumerate(lists)]
+    cluster = load(brokers=[{"id": n} for n in range(1, 5)], current=[{"name": "t", "partitions": rows}])
+    known = figures_of(cluster.blast_radius([1, 2], min_insync_replicas=2))
+    assert {label: it.value for label, it in known.items()} == {
+        "offline": "1",
+        "writes stopped": "2",
+        "no margin": "2",
+        "leaders lost": "3",
+    }
+    assert figures_of(cluster.blast_radius([1, 2]))["writes stopped"].value == "≥ 1"
+    assert figures_of(cluster.blast_radius([1]))["writes stopped"].value is None
+    assert not cluster.blast_radius().overview.figures

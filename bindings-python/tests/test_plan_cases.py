@@ -50,7 +50,7 @@ def test_drain_prefers_the_empty_disk_to_the_low_count():
 def test_an_overfilled_disk_is_an_error_with_the_broker_and_the_bytes(call):
     finding = call(**case(1), plan=plan("big", 2)).findings[0]
     assert (finding.code, finding.severity, finding.brokers) == ("DISK_FULL", "error", (2,))
-    assert f"broker 2 would use 120% of its disk, 200.0 GB ({200 * GB} bytes) over" in finding.message
+    assert f"broker 2 would use 120% of its disk, 200.0 GB ({200 * GB} bytes) more than fits" in finding.message
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,7 @@ def test_audit_names_the_failure_that_takes_the_majority(voters, racks, vital):
     audit = cluster(voters, racks=racks).audit()
     assert severities(audit) == (["info"] if vital else [])
     assert (f"if {vital} fails, the controller quorum loses" in str(audit)) == bool(vital)
-    assert audit.overview.headline.startswith("fine, but needs attention: quorum" if vital else "fine")
+    assert audit.overview.headline.startswith("fine, but needs attention: controller quorum" if vital else "fine")
 
 
 @pytest.mark.parametrize("lagging", [[], [103], [102, 103]])

@@ -149,7 +149,7 @@ impl fmt::Display for Error {
                 let brokers = if *eligible == 1 { "broker" } else { "brokers" };
                 match rule {
                     MatchedRule::Pod(pod) => write!(to, "pod {} has {eligible} {brokers}", brief(pod))?,
-                    _ => write!(to, "the rules leave {eligible} {brokers} outside their pods")?,
+                    _ => write!(to, "the non-canary part of the cluster has {eligible} {brokers}")?,
                 }
                 match cause {
                     PlacerError::TooFewBrokers { .. } | PlacerError::ClassicTooFewBrokers { .. } => {

@@ -281,7 +281,7 @@ impl Obstacles {
 fn whose(pod: Option<&str>, has_rules: bool) -> String {
     match pod {
         Some(pod) => format!("pod {}", brief(pod)),
-        None if has_rules => "the cluster outside isolated pods".into(),
+        None if has_rules => "the non-canary part of the cluster".into(),
         None => "the cluster".into(),
     }
 }

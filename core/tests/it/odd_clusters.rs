@@ -69,7 +69,7 @@ fn it_is_said_when_partitions_outgrow_their_rule() {
             .iter()
             .find(|found| found["code"] == "TOO_FEW_BROKERS")
             .unwrap()["message"],
-        "1 partition can never satisfy the rule: the cluster outside isolated pods has 3 brokers, RF 4"
+        "1 partition can never satisfy the rule: the non-canary part of the cluster has 3 brokers, RF 4"
     );
 }
 

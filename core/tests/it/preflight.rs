@@ -88,7 +88,7 @@ fn c04_a_pod_smaller_than_the_replication_factor_fails_topics_with_a_canary_part
             {"pod": "canary", "state": "now", "outcome": "fails", "failsFromPartitions": 10,
              "message": "pod canary, now: RF 3: creating a topic with at least 10 partitions fails; smaller ones work"},
             {"pod": "canary", "state": "allFenced", "outcome": "fails", "failsFromPartitions": 10,
-             "message": "pod canary, if all its brokers are fenced: RF 3: creating a topic with at least 10 partitions \
+             "message": "pod canary, if all its brokers are down: RF 3: creating a topic with at least 10 partitions \
                          fails; smaller ones work"},
             {"pod": "canary", "state": "allShuttingDown", "outcome": "spills", "failsFromPartitions": null,
              "message": "pod canary, if all its brokers are shutting down: its rule is ignored, and its new partitions \
@@ -314,7 +314,7 @@ fn a_fenced_pod_fails_and_a_stopping_one_spills() {
         finding(&calm, "FRAGILE"),
         Some((
             "info",
-            "pod canary, if all its brokers are fenced: RF 3: creating a topic with at least 4 partitions fails; smaller \
+            "pod canary, if all its brokers are down: RF 3: creating a topic with at least 4 partitions fails; smaller \
              ones work; pod canary, if all its brokers are shutting down: its rule is ignored, and its new partitions \
              spill over 3 other brokers"
         ))
@@ -335,7 +335,7 @@ fn kips_own_cluster_has_no_spare_broker_and_a_fourth_would_be_one() {
     assert_eq!(
         of("NO_SPARE_BROKER"),
         [
-            "the cluster outside isolated pods has 3 brokers, RF 3: if one of them fails, no other broker can \
+            "the non-canary part of the cluster has 3 brokers, RF 3: if one of them fails, no other broker can \
              take its replicas; one more broker would leave a spare",
             "pod canary has 3 brokers, RF 3: if one of them fails, no other broker can take its replicas; \
              one more broker would leave a spare",

@@ -383,7 +383,8 @@ class Overview(_Text, Record):
     risks: Rows[OverviewRisk] = NO_ROWS
     """One entry for each cause of findings, the most severe first."""
     figures: Rows[OverviewFigure] = NO_ROWS
-    """A few short figures to show in large type. Only an audit, and a plan that changes something, have them."""
+    """A few short figures to show in large type. Only an audit, a plan that changes something, and the blast radius of
+    selected brokers have them."""
 
 
 @with_added_fields

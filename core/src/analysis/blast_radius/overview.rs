@@ -11,7 +11,9 @@ use super::{
     report::{BlastRadius, FailingSet, SetKind},
 };
 use crate::{
-    analysis::{NotChecked, Overview, OverviewLine, Radius, SetRadius, Severity, Share, size_text},
+    analysis::{
+        NotChecked, Overview, OverviewFigure, OverviewLine, Radius, SetRadius, Severity, Share, size_text,
+    },
     error::{count_of, listed, named},
     placement::IsolationRule,
     value::brief,
@@ -56,7 +58,9 @@ impl BlastRadius {
             let text = format!("{}, so eligible for the partitions of every pod", named(&self.podless));
             lines.push(OverviewLine::new("without a pod", text).marked(Some(Severity::Warning)));
         }
+        let figures = self.radius.as_ref().map(|radius| figures_of(radius, &not_checked));
         self.overview = Overview::with_notes(headline, lines, not_checked, &self.notes);
+        self.overview.figures = figures.unwrap_or_default();
     }
 
     /// Adds lines for the isolated pods and for the worst pod and rack, and returns their headline.
@@ -127,6 +131,33 @@ fn harm(offline: Share, below_min_isr: Share, fails: &str, not_checked: &[NotChe
         ""
     };
     format!("{} offline and {below} below min ISR if {fails}{assumption}", offline.part)
+}
+
+/// Returns the figures of a failure, the most harmful first.
+fn figures_of(radius: &Radius, not_checked: &[NotChecked]) -> Vec<OverviewFigure> {
+    let all = format!("of {}", count_of("partition", radius.partitions));
+    let figure = |label, share: Share, detail: &str, severity| {
+        OverviewFigure::new(label, Some(share.part.to_string()), detail)
+            .marked((share.part > 0).then_some(severity))
+    };
+    let mut offline = figure("offline", radius.offline, &all, Severity::Error);
+    let mut stopped = figure("writes stopped", radius.below_min_isr, "with acks=all", Severity::Error);
+    let mut exposed =
+        figure("no margin", radius.at_min_isr, "one more failure stops their writes", Severity::Warning);
+    if not_checked.contains(&NotChecked::IN_SYNC) {
+        offline.detail += ", if all replicas are in sync";
+    }
+    if not_checked.contains(&NotChecked::MIN_ISR) {
+        stopped.value = (radius.below_min_isr.part > 0).then(|| format!("≥ {}", radius.below_min_isr.part));
+        stopped.detail = "needs min.insync.replicas".into();
+        exposed = OverviewFigure::new(exposed.label, None, stopped.detail.clone());
+    }
+    let led = OverviewFigure::new(
+        "leaders lost",
+        Some(radius.led.part.to_string()),
+        "partitions that these brokers lead",
+    );
+    Vec::from([offline, stopped, exposed, led])
 }
 
 fn add_own_lines(lines: &mut Vec<OverviewLine>, set: &FailingSet, radius: &Radius) {

@@ -36,9 +36,18 @@ impl OverviewLine {
     /// Names the lines that need attention, if any do.
     pub(crate) fn attention(lines: &[Self]) -> Option<String> {
         let mut marked: Vec<&str> =
-            lines.iter().filter(|it| it.severity.is_some()).map(|it| it.label).collect();
+            lines.iter().filter(|it| it.severity.is_some()).map(Self::subject).collect();
         marked.dedup();
         (!marked.is_empty()).then(|| format!("needs attention: {}", marked.join(", ")))
+    }
+
+    /// Returns the label, spelled out if it is unclear without the line's text.
+    fn subject(&self) -> &'static str {
+        match self.label {
+            "no spare" => "no spare broker",
+            "quorum" => "controller quorum",
+            label => label,
+        }
     }
 
     /// Appends a size, if it is known.

@@ -63,7 +63,7 @@ impl<'a> Problems<'a> {
         groups
     }
 
-    /// Counts the errors and warnings, as in `1 problem (212 warnings)`. Returns `None` if there are none.
+    /// Counts the errors and warnings, as in `1 problem that causes 212 warnings`. Returns `None` if there are none.
     pub(crate) fn count(self) -> Option<String> {
         let count = |severity| self.findings.iter().filter(|it| it.severity == severity).count();
         let errors = count(Severity::Error);
@@ -76,7 +76,8 @@ impl<'a> Problems<'a> {
         };
         let causes = self.groups().iter().filter(|it| it.first.severity > Severity::Info).count();
         Some(if causes < errors + warnings {
-            format!("{} ({text})", count_of("problem", causes))
+            let cause = if causes == 1 { "causes" } else { "cause" };
+            format!("{} that {cause} {text}", count_of("problem", causes))
         } else {
             text
         })

@@ -29,7 +29,8 @@ pub struct Overview {
     /// One entry for each cause of findings, the most severe first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub risks: Vec<OverviewRisk>,
-    /// A few short figures to show in large type. Only an audit, and a plan that changes something, have them.
+    /// A few short figures to show in large type. Only an audit, a plan that changes something, and the
+    /// blast radius of selected brokers have them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub figures: Vec<OverviewFigure>,
 }

@@ -73,7 +73,7 @@ impl Capacity<'_> {
     pub(super) fn named(&self) -> String {
         match self.pod {
             Some(pod) => format!("pod {}", brief(pod)),
-            None if self.ruled => "the cluster outside isolated pods".into(),
+            None if self.ruled => "the non-canary part of the cluster".into(),
             None => "the cluster".into(),
         }
     }

@@ -114,5 +114,5 @@ fn line(label: &'static str, parts: &[String]) -> Option<OverviewLine> {
 }
 
 fn place(pod: Option<&str>) -> String {
-    pod.map_or_else(|| " outside isolated pods".into(), |pod| format!(" in pod {}", brief(pod)))
+    pod.map_or_else(|| " on non-canary brokers".into(), |pod| format!(" in pod {}", brief(pod)))
 }

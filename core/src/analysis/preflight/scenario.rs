@@ -121,7 +121,7 @@ fn scenario(
     };
     let state_words = match state {
         PodState::Now => "now",
-        PodState::AllFenced => "if all its brokers are fenced",
+        PodState::AllFenced => "if all its brokers are down",
         PodState::AllShuttingDown => "if all its brokers are shutting down",
     };
     let message = format!("pod {}, {state_words}: {what}", brief(pod));

@@ -248,7 +248,11 @@ impl Ledger {
                 (excess > 0).then(|| {
                     let exact = if excess < 1000 { String::new() } else { format!(" ({excess} bytes)") };
                     let used = percent_of(bytes, volumes);
-                    format!("{used}% of its disk, {}{exact} over the {percent}% limit", size_text(excess))
+                    let beyond = match percent {
+                        100 => "more than fits".into(),
+                        _ => format!("over the {percent}% limit"),
+                    };
+                    format!("{used}% of its disk, {}{exact} {beyond}", size_text(excess))
                 })
             };
             let (allowed, largest) = (self.allowed_percent(), account.largest_received);
