@@ -30,12 +30,13 @@ export class Matrix extends LitElement {
   @property({ attribute: false }) grid: Grid = EMPTY;
   /** Why the replicas of a partition are there, as far as that is known. */
   @property({ attribute: false }) why: { partition: number; words: readonly string[] } | undefined;
+  /** The share of the window's height that the rows may have. */
+  @property({ attribute: false }) windowShare: number | undefined;
   @state() private window: Window = { from: 0, shown: 0 };
   @state() private cell: Cell | undefined;
   /** The path of the band that is open. */
   @state() private open: readonly string[] = [];
-  /** Pixels that the rows have. */
-  @state() private room = PART * innerHeight;
+  @state() private windowHeight = innerHeight;
   /** What was drawn last: the legend explains it. */
   @state() private drawn: Drawn = new Set();
   /** Pixels of the canvas, as it was laid out last. */
@@ -128,8 +129,10 @@ export class Matrix extends LitElement {
     const { grid, window, cell, partitions, sheet } = this;
     return html`
       ${this.samples}
-      <output aria-live="polite" class=${cell ? "" : "hint"}>${cell ? this.words : this.hint}</output>
-      <div class="legend" aria-hidden="true">${this.legend}</div>
+      <output part="words ${cell ? "" : "hint"}" aria-live="polite" class=${cell ? "" : "hint"}
+        >${cell ? this.words : this.hint}</output
+      >
+      <div class="legend" part="legend" aria-hidden="true">${this.legend}</div>
       <div class="frame">
         ${
           partitions > STRIPPED
@@ -205,7 +208,8 @@ export class Matrix extends LitElement {
       changed.has("window") ||
       changed.has("width") ||
       changed.has("open") ||
-      changed.has("room")
+      changed.has("windowHeight") ||
+      changed.has("windowShare")
     )
       this.draw();
   }
@@ -235,7 +239,7 @@ export class Matrix extends LitElement {
   };
 
   private readonly fitted = (): void => {
-    this.room = PART * innerHeight;
+    this.windowHeight = innerHeight;
   };
   private readonly redraw = (): void => this.draw();
   private readonly resized = new ResizeObserver(() => this.measure());
@@ -266,7 +270,7 @@ export class Matrix extends LitElement {
   private readonly lines = memo(linesOf);
   /** The grid with its rows as they are drawn. */
   private get sheet(): Sheet {
-    return this.laid(this.grid, this.open, this.room);
+    return this.laid(this.grid, this.open, (this.windowShare ?? PART) * this.windowHeight);
   }
 
   /** What is to be painted, and in which colours. */

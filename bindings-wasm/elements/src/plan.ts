@@ -22,11 +22,18 @@ export interface BrokerDetail {
   pod: string | null;
 }
 
+/** The brokers of the rack or pod that an event is about. */
+export interface GroupDetail {
+  brokers: number[];
+}
+
 export interface PodstripePlanEventMap extends HTMLElementEventMap {
   /** A broker was clicked, or selected with Enter or Space. */
   selected: CustomEvent<BrokerDetail>;
   /** The figures of another broker are shown, because it has the focus. */
   inspected: CustomEvent<BrokerDetail>;
+  /** The name of a rack or pod was pressed. It needs `selectableGroups`. */
+  groupselected: CustomEvent<GroupDetail>;
 }
 
 // oxlint-disable no-unsafe-declaration-merging -- The interface only types inherited methods.
@@ -72,6 +79,8 @@ export class PodstripePlan extends LitElement {
   @property({ attribute: "group-by" }) groupBy: "rack" | "pod" | null | undefined;
   /** Shows only the summary, or only the brokers. */
   @property() only: "summary" | "brokers" | null | undefined;
+  /** Makes the names of racks and pods buttons. */
+  @property({ type: Boolean, attribute: "selectable-groups" }) selectableGroups: boolean | null | undefined;
 
   /** The name of the measure that the user has chosen. */
   @state() private measure: string | undefined;
@@ -136,7 +145,13 @@ export class PodstripePlan extends LitElement {
         this.inspect(row);
         this.tell("selected", row);
       },
+      onSelectGroup: this.selectableGroups ? (members) => this.selectGroup(members) : undefined,
     });
+  }
+
+  private selectGroup(members: readonly BrokerRow[]): void {
+    const detail: GroupDetail = { brokers: members.map(({ id }) => id) };
+    this.dispatchEvent(new CustomEvent("groupselected", { detail, bubbles: true, composed: true }));
   }
 
   private inspect(row: BrokerRow): void {

@@ -18,12 +18,14 @@ export type PodstripePlacementProps = DetailedHTMLProps<HTMLAttributes<Podstripe
 /** Renders `<podstripe-placement>`. Unlike the tag, it also receives its props after server rendering. */
 export function PlacementDiagram(props: PodstripePlacementProps): ReactElement;
 
-type PlanProperty = "result" | "brokers" | "placement" | "pod" | "selected" | "selectedLabel" | "groupBy" | "only";
+type PlanProperty =
+  "result" | "brokers" | "placement" | "pod" | "selected" | "selectedLabel" | "groupBy" | "only" | "selectableGroups";
 
 export type PodstripePlanProps = DetailedHTMLProps<HTMLAttributes<PodstripePlan>, PodstripePlan> & {
   [Name in PlanProperty]?: PodstripePlan[Name];
 } & {
-  [Name in "selected" | "inspected" as `on${Name}`]?: ((event: PodstripePlanEventMap[Name]) => void) | undefined;
+  [Name in "selected" | "inspected" | "groupselected" as `on${Name}`]?:
+    ((event: PodstripePlanEventMap[Name]) => void) | undefined;
 };
 
 /** Renders `<podstripe-plan>`. Unlike the tag, it also receives its props after server rendering. */

@@ -9,5 +9,8 @@ export const count = (value: number): string => number.format(value);
 export const counted = (value: number, one: string, more = `${one}s`): string =>
   `${count(value)} ${value === 1 ? one : more}`;
 
+/** "10000 brokers", as core writes it. */
+export const plainCounted = (value: number, noun: string): string => `${value} ${noun}${value === 1 ? "" : "s"}`;
+
 /** Do not pass text that may start with a name, such as a topic's. */
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

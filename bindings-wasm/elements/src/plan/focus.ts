@@ -1,12 +1,13 @@
 // Moves the focus between the brokers with the keyboard.
 
 const buttonsOf = (group: Element | null | undefined): HTMLButtonElement[] => [
-  ...(group?.querySelectorAll("button") ?? []),
+  ...(group?.querySelectorAll<HTMLButtonElement>(".bars button") ?? []),
 ];
 
 /** Left and right go to the next broker, up and down to the next rack, and Home and End to the first and the last. */
 export function moveFocus(event: KeyboardEvent): void {
   const own = event.target as HTMLButtonElement;
+  if (!own.closest(".bars")) return;
   const all = buttonsOf(event.currentTarget as HTMLElement);
   const rack = own.closest(".rack");
   const across = (other: Element | null | undefined): HTMLButtonElement | undefined =>

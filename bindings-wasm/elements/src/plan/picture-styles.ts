@@ -128,6 +128,12 @@ export const pictureStyles: CSSResult = css`
     cursor: pointer;
     outline-offset: -1px;
   }
+  .group {
+    display: inline;
+    padding: 0.3em 0;
+    text-decoration: underline dotted;
+    white-space: normal;
+  }
   button:hover {
     background: var(--tint);
   }

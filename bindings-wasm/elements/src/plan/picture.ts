@@ -22,6 +22,8 @@ export interface Picture {
   onMeasure: (measure: Measure) => void;
   onFocus: (row: BrokerRow) => void;
   onSelect: (row: BrokerRow) => void;
+  /** With it, the names of racks and pods are buttons. */
+  onSelectGroup: ((rows: readonly BrokerRow[]) => void) | undefined;
 }
 
 /** What all bars share. */
@@ -88,10 +90,15 @@ function rackGroup({ name, brokers, pods }: RackGroup, view: Picture, scale: Sca
       ${pod.name ? html`<p title=${pod.name}>${pod.name}</p>` : nothing}
       <div class="bars">${pod.rows.map((row) => button(row, view, scale))}</div>
     </div>`;
+  const rows = pods.flatMap((pod) => pod.rows);
   return html`<div class="rack" role="group" aria-label=${name} ${styled({ "--brokers": String(brokers) })}>
-    <p><b>${name}</b> <span class="faint">${counted(brokers, "broker")}</span></p>
+    <p><b>${groupName(name, rows, view)}</b> <span class="faint">${counted(brokers, "broker")}</span></p>
     <div class="pods">${pods.map(podGroup)}</div>
   </div>`;
+}
+
+function groupName(name: string, rows: readonly BrokerRow[], { onSelectGroup }: Picture): unknown {
+  return onSelectGroup ? html`<button class="group" @click=${() => onSelectGroup(rows)}>${name}</button>` : name;
 }
 
 function button(row: BrokerRow, view: Picture, scale: Scale): TemplateResult {
@@ -129,7 +136,12 @@ function button(row: BrokerRow, view: Picture, scale: Scale): TemplateResult {
 }
 
 /** Lists only what is drawn. */
-function legend({ rows, measure }: Picture, { colours }: Scale): unknown[] {
+function legend(view: Picture, { colours }: Scale): unknown[] {
+  const { rows, measure } = view;
+  const podKey = ([pod, colour]: [string, string]): TemplateResult => {
+    const members = rows.filter((row) => row.pod === pod);
+    return html`<span><i ${styled({ "--pod": colour })}></i>${groupName(pod, members, view)}</span>`;
+  };
   const key = (name: string, words: string, isDrawn: (row: BrokerRow) => boolean): unknown =>
     rows.some(isDrawn) ? html`<span><i class=${name}></i>${words}</span>` : nothing;
   const growthOf = (row: BrokerRow): number => {
@@ -139,7 +151,7 @@ function legend({ rows, measure }: Picture, { colours }: Scale): unknown[] {
   const avoided = rows.filter(({ condition }) => condition === "avoided");
   const reasons = [...new Set(avoided.flatMap((row) => row.reasons))].join(" or ");
   return [
-    [...colours].map(([pod, colour]) => html`<span><i ${styled({ "--pod": colour })}></i>${pod}</span>`),
+    [...colours].map(podKey),
     key("gain", "gained", (row) => growthOf(row) > 0),
     key("dot", "new replica", ({ added }) => added > 0 && measure !== NEW_REPLICAS),
     key("loss", "freed", (row) => growthOf(row) < 0),

@@ -1,53 +1,15 @@
 // Shows a result's overview: its verdict, its figures and its risks. Core has written every sentence.
 import { html, nothing, type TemplateResult } from "lit";
-import type { OverviewFigure, OverviewLine } from "podstripe";
+import type { OverviewFigure } from "podstripe";
 import { capitalized, counted } from "../words.js";
 import type { PlanResult } from "./result.js";
-
-/** The kinds of entries in the list of risks, the most important first. Each has a word and a sign. */
-const KINDS = {
-  error: { word: "Error", sign: "×" },
-  warning: { word: "Warning", sign: "!" },
-  unknown: { word: "Not checked", sign: "?" },
-  info: { word: "Info", sign: "i" },
-  note: { word: "Note", sign: "i" },
-};
-type Kind = keyof typeof KINDS;
-
-interface Entry {
-  kind: Kind;
-  text: string;
-  advice?: string | null;
-}
+import { RISK_KINDS, isRisk, risksOf, type Risk } from "./risks.js";
 
 /** Beyond this many entries, infos and notes are folded. The other kinds never are. */
 const UNFOLDED = 5;
 
-/** Returns whether a line is listed among the risks. An audit's errors and warnings are there already. */
-function isRisk({ label, severity }: OverviewLine, result: PlanResult): boolean {
-  // A placement has a line that only counts its findings.
-  if (label === "verdict") return false;
-  return severity === "info" || (severity !== undefined && !("health" in result));
-}
-
-function entriesOf(result: PlanResult): Entry[] {
-  const { overview, notes = [] } = result;
-  const entries: Entry[] = [];
-  for (const { severity, message, advice } of overview?.risks ?? []) {
-    entries.push({ kind: severity, text: message, advice });
-  }
-  for (const { label, text, severity = "info" } of overview?.lines.filter((line) => isRisk(line, result)) ?? []) {
-    entries.push({ kind: severity, text: `${label}: ${text}` });
-  }
-  const skipped = overview?.notChecked.map(({ what }) => what).join("; ");
-  if (skipped) entries.push({ kind: "unknown", text: skipped });
-  for (const { message } of notes) entries.push({ kind: "note", text: message });
-  const order = Object.keys(KINDS);
-  return entries.sort((left, right) => order.indexOf(left.kind) - order.indexOf(right.kind));
-}
-
 function verdictSign(result: PlanResult): unknown {
-  const worst = entriesOf(result)[0]?.kind;
+  const worst = risksOf(result)[0]?.kind;
   if (worst === "error") return html`<span class="sign error" role="img" aria-label="Errors">×</span>`;
   if (worst === "warning" || result.verdict === "findings") {
     return html`<span class="sign warning" role="img" aria-label="Warnings">!</span>`;
@@ -74,13 +36,13 @@ export function figures({ overview }: PlanResult): unknown {
   return html`<dl class="figures" part="figures">${overview.figures.map(figure)}</dl>`;
 }
 
-function entryList(entries: readonly Entry[]): unknown {
+function entryList(entries: readonly Risk[]): unknown {
   if (entries.length === 0) return nothing;
-  const item = ({ kind, text, advice }: Entry): TemplateResult =>
+  const item = ({ kind, text, advice }: Risk): TemplateResult =>
     html`<li class=${kind}>
-      <span class="sign ${kind}" aria-hidden="true">${KINDS[kind].sign}</span>
+      <span class="sign ${kind}" aria-hidden="true">${RISK_KINDS[kind].sign}</span>
       <span
-        ><b>${KINDS[kind].word}</b>
+        ><b>${RISK_KINDS[kind].word}</b>
         ${text}${advice ? html`<span class="advice">${capitalized(advice)}</span>` : nothing}</span
       >
     </li>`;
@@ -90,7 +52,7 @@ function entryList(entries: readonly Entry[]): unknown {
 }
 
 export function risks(result: PlanResult): unknown {
-  const entries = entriesOf(result);
+  const entries = risksOf(result);
   const shown = entries.filter(({ kind }, at) => at < UNFOLDED || (kind !== "info" && kind !== "note"));
   const folded = entries.slice(shown.length);
   const lines = [
