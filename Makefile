@@ -9,7 +9,7 @@ export PYTHON
 unexport PYTHONDONTWRITEBYTECODE
 # Cargo schedules its own jobs. Otherwise it would warn that it cannot reach make's job server.
 export CARGO_MAKEFLAGS :=
-# The calculator's tests open hundreds of pages, which takes a third less time in Chromium's headless shell.
+# The calculator's tests open many pages, which takes a third less time in Chromium's headless shell.
 # It is exported because a sub-make cannot tell the default CHROMIUM from one that the user set.
 export CALCULATOR_BROWSER := $(or $(CALCULATOR_BROWSER),$(CHROMIUM),$(shell command -v chromium-headless-shell))
 export CHROMIUM := $(or $(CHROMIUM),$(shell command -v chromium || command -v chromium-browser || command -v google-chrome))
@@ -197,9 +197,9 @@ test-browser: js-release
 CALCULATOR_TEST = cd examples/calculator && CHROMIUM="$(or $(CALCULATOR_BROWSER),$(CHROMIUM))" \
   node --test --test-reporter=spec --test-concurrency=1
 # The files that `make suite-calculator` runs instead.
-CALCULATOR_MATRICES := $(patsubst %,test/%.test.mjs,access edits large pasted)
-CALCULATOR_FILES := $(filter-out $(CALCULATOR_MATRICES) test/firefox.test.mjs,\
-  $(patsubst examples/calculator/%,%,$(wildcard examples/calculator/test/*.test.mjs)))
+CALCULATOR_MATRICES := $(patsubst %,test/browser/%.test.mjs,access large)
+CALCULATOR_FILES := $(filter-out $(CALCULATOR_MATRICES) test/browser/firefox.test.mjs,\
+  $(patsubst examples/calculator/%,%,$(wildcard examples/calculator/test/*/*.test.mjs)))
 .PHONY: test-calculator-1 test-calculator-2
 test-calculator: test-calculator-1 test-calculator-2
 test-calculator-1 test-calculator-2: test-calculator-%: calculator-built python

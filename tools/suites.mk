@@ -30,7 +30,7 @@ suite-calculator: calculator-built python
 
 suite-firefox: calculator-built python
 	@tools/need chromium firefox
-	$(CALCULATOR_TEST) test/firefox.test.mjs
+	$(CALCULATOR_TEST) test/browser/firefox.test.mjs
 
 suite-manual: prepared $(VENV)/docs.group
 	$(MAKE) $(IN_PARALLEL) docs test-readme
@@ -180,7 +180,7 @@ recorded-runs:
 
 test-calculator-long: calculator-built python
 	@tools/need chromium
-	export LONG_TESTS=1 && $(CALCULATOR_TEST) --test-only $$(grep -l tier.mjs test/*.test.mjs)
+	export LONG_TESTS=1 && $(CALCULATOR_TEST) --test-only $$(grep -l tier.mjs test/*/*.test.mjs)
 
 test-slow: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m "slow and not integration" bindings-python/tests

@@ -1,26 +1,24 @@
 // Writes the pictures of docs/calculator.md: make calculator-pictures
 import { rmSync } from "node:fs";
-import { Site, drop, inRepository, step, stock, task } from "./test/page.mjs";
-import { settled } from "./test/settled.mjs";
+import { inRepository } from "./test/support/repository.mjs";
+import { Site, fill, press, settled } from "./test/support/site.mjs";
 
 const folder = inRepository("docs/calculator");
 rmSync(folder, { recursive: true, force: true });
 
-const large = { "cluster.json": stock({ brokers: 60, topics: 400 }, 17) };
-const shots = [
-  { name: "light", height: 900 },
-  { name: "pod", height: 1140, files: large },
-  { name: "review", height: 1240, files: large, at: "Review" },
-];
+const site = await new Site().start();
+const page = await site.open("", { viewport: { width: 1400, height: 860 }, colorScheme: "light" });
+await page.screenshot({ path: `${folder}/light.png` });
 
-const site = await Site.open();
-for (const { name, height, files, at } of shots) {
-  const { page, close } = await site.page(undefined, { viewport: { width: 1400, height }, colorScheme: "light" });
-  if (files) await drop(page, files);
-  if (files) await task(page, "Isolate");
-  if (at) await step(page, at);
-  await settled(page);
-  await page.screenshot({ path: `${folder}/${name}.png` });
-  await close();
-}
-await site.close();
+await page.getByLabel("Sample", { exact: true }).selectOption("60-brokers");
+await settled(page);
+await page.getByRole("region", { name: "Choose the pod" }).screenshot({ path: `${folder}/pod.png` });
+
+await page.getByLabel("Sample", { exact: true }).selectOption("12-brokers");
+await press(page, "Add brokers");
+await press(page, "Retire brokers");
+await fill(page, "Brokers to retire", "4, 8");
+await page.getByRole("button", { name: "Retire brokers 4, 8" }).click();
+await page.mouse.move(0, 0);
+await page.screenshot({ path: `${folder}/changes.png` });
+await site.stop();

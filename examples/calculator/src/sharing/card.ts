@@ -31,24 +31,15 @@ const SHOWN_LINK = 100;
 const fontOf = (size: number, weight = 400): string => `${weight} ${size}px system-ui, sans-serif`;
 
 /** The card on a surface that is made for it: a canvas, or a file of SVG. */
-export function paintCard<C>(card: Card, matrix: Matrix, surface: Surface<[C, CanvasRenderingContext2D]>): C {
-  const [sheet, window, , colours] = matrix.painted;
-  const names = sizeOf(sheet, 0).width;
-  const wide = Math.max(LEAST, ROOM - names);
-  const picture = sizeOf(sheet, wide);
-  const named = (context: CanvasRenderingContext2D) => paintNamed(context, "Partitions", sheet, window, wide, colours);
-  // Only who has painted knows which signs there are to explain, and only then is the height known.
-  const drawn = named(measure());
+export function paintCard<C>(card: Card, matrix: Matrix | null, surface: Surface<[C, CanvasRenderingContext2D]>): C {
+  const colours = matrix?.painted[3] ?? plainColours;
+  const picture = matrix ? pictureOf(matrix) : { parts: [], width: 0 };
   const parts: Part[] = [
     words(card.title, fontOf(15, 600), colours("--faint"), 22),
     words(card.sentence, fontOf(22), colours("--ink"), 30),
     space(8),
     ...card.facts.map((fact) => factOf(fact, colours)),
-    { high: picture.height, paint: named },
-    legendOf(
-      (Object.keys(SIGNS) as SignName[]).filter((name) => drawn.has(name)),
-      colours,
-    ),
+    ...picture.parts,
     space(8),
     words(short(card.link), fontOf(12), colours("--faint"), 16),
   ];
@@ -66,6 +57,19 @@ export function paintCard<C>(card: Card, matrix: Matrix, surface: Surface<[C, Ca
     top += high;
   }
   return made;
+}
+
+const plainColours: Colours = (name) => ({ "--paper": "#fff", "--faint": "#5b6068" })[name] ?? "#1b1d21";
+
+/** Returns the diagram and its legend. */
+function pictureOf({ painted: [sheet, window, , colours] }: Matrix): { parts: Part[]; width: number } {
+  const wide = Math.max(LEAST, ROOM - sizeOf(sheet, 0).width);
+  const { width, height } = sizeOf(sheet, wide);
+  const paint = (context: CanvasRenderingContext2D) => paintNamed(context, "Partitions", sheet, window, wide, colours);
+  // The legend lists the signs that are drawn, which only painting tells.
+  const drawn = paint(measure());
+  const signs = (Object.keys(SIGNS) as SignName[]).filter((name) => drawn.has(name));
+  return { parts: [{ high: height, paint }, legendOf(signs, colours)], width };
 }
 
 const space = (high: number): Part => ({ high, paint: () => {} });

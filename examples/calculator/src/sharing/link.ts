@@ -8,11 +8,10 @@ import { pack, unpack, type Json } from "./packed.js";
 export type Fields = { [name: string]: Json };
 
 /**
- * The version of links and exports. Version 1 was JSON, which begins with a brace. Later versions are encoded alike,
- * and add fields that an older page would ignore: exempt topics in version 3, the highest exposure in version 4, the
- * task in version 5, and the names of samples in version 6.
+ * The version of links and files. Version 1 was JSON, which begins with a brace. Later versions are encoded alike.
+ * `state/migration.ts` converts the fields of versions 1 to 6.
  */
-export const VERSION = 6;
+export const VERSION = 7;
 const PREFIX = `#${VERSION}.`;
 
 /** What links often hold, so that they need not, the likeliest last. With another text old links do not open. */

@@ -1,11 +1,8 @@
 // Keeps the whole state in the browser's history, so that a reload loses nothing. Long inputs go to IndexedDB.
 import { createStore, delMany, get, keys, set } from "idb-keyval";
-import type { State, Text } from "../state.js";
-
-/** A state whose files are replaced by their keys in IndexedDB. */
-export type Stored = Omit<State, "cluster"> & {
-  cluster: Omit<State["cluster"], "texts"> & { texts: (string | { key: string })[] };
-};
+import type { State } from "../state/state.js";
+import { stateOfFields } from "./address.js";
+import { replaced } from "./texts.js";
 
 /** Milliseconds after which a stored file is deleted. */
 const LIFETIME = 24 * 60 * 60 * 1000;
@@ -13,8 +10,8 @@ const LIFETIME = 24 * 60 * 60 * 1000;
 const store = createStore("podstripe", "inputs");
 const keysOfFiles = new WeakMap<File, string>();
 
-/** Starts to save any new files. `failed` is called if the browser refuses one. */
-export function stored(state: State, failed: (message: string) => void): Stored {
+/** Returns the state with a key in place of each file, and starts to save the new ones. `failed` hears of a refusal. */
+export function stored(state: State, failed: (message: string) => void): unknown {
   const keyOf = (file: File): string => {
     let key = keysOfFiles.get(file);
     if (key === undefined) {
@@ -24,25 +21,44 @@ export function stored(state: State, failed: (message: string) => void): Stored 
     }
     return key;
   };
-  const texts = state.cluster.texts.map((text) => (typeof text === "string" ? text : { key: keyOf(text) }));
-  return { ...state, cluster: { ...state.cluster, texts } };
+  return JSON.parse(JSON.stringify(state, (_, own) => (own instanceof File ? { key: keyOf(own) } : own)));
 }
 
 const save = async (key: string, file: File): Promise<void> => set(key, file, store);
 
-/** Rejects if a file is no longer stored. */
-export async function restored(state: Stored): Promise<State> {
-  const textOf = async (text: string | { key: string }): Promise<Text> => {
-    if (typeof text === "string") return text;
-    const file = await get<File>(text.key, store);
+/** Rejects if a file is no longer stored. The entry may be that of an older version. */
+export async function restored(state: unknown): Promise<State> {
+  const fileOf = async (own: unknown): Promise<File | undefined> => {
+    const { key } = Object(own) as { key?: unknown };
+    if (typeof key !== "string") return undefined;
+    const file = await get<File>(key, store);
     if (!file) throw new Error("The input of this page is no longer stored. Load it again.");
-    keysOfFiles.set(file, text.key);
+    keysOfFiles.set(file, key);
     return file;
   };
-  return { ...state, cluster: { ...state.cluster, texts: await Promise.all(state.cluster.texts.map(textOf)) } };
+  return stateOfFields((await replaced(state, fileOf)) as Record<string, unknown>);
 }
 
 export async function deleteExpired(): Promise<void> {
   const expired = (await keys<string>(store)).filter((key) => Date.now() - Number.parseInt(key) > LIFETIME);
   await delMany(expired, store);
+}
+
+const DESIGN = "podstripe-design";
+
+/** Keeps a design for this tab, so that it survives a reload while another cluster is on screen. */
+export function keepDesign(state: State): void {
+  try {
+    sessionStorage.setItem(DESIGN, JSON.stringify(state));
+  } catch {
+    // The browser may forbid storage. The design is still in the history.
+  }
+}
+
+export function lastDesign(): State | undefined {
+  try {
+    return stateOfFields(JSON.parse(sessionStorage.getItem(DESIGN) ?? ""));
+  } catch {
+    return undefined;
+  }
 }

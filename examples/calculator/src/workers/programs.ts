@@ -1,8 +1,8 @@
 // Downloads the two kinds of worker. A restarted worker gets the compiled module, and its script from the cache.
 import placerModule from "podstripe/place/wasm?url";
-import analystModule from "podstripe/wasm?url";
+import plannerModule from "podstripe/wasm?url";
 import type { Started } from "podstripe/worker/channel";
-import analystScript from "./analyst.ts?worker&url";
+import plannerScript from "./planner.ts?worker&url";
 import placerScript from "./placer.ts?worker&url";
 
 async function fetched(address: string): Promise<Response> {
@@ -11,7 +11,7 @@ async function fetched(address: string): Promise<Response> {
   return response;
 }
 
-class Program {
+export class Program {
   private loaded: Promise<WebAssembly.Module> | undefined;
 
   constructor(
@@ -36,4 +36,4 @@ class Program {
 }
 
 export const PLACER = new Program(placerModule, placerScript);
-export const ANALYST = new Program(analystModule, analystScript);
+export const PLANNER = new Program(plannerModule, plannerScript);

@@ -1,0 +1,26 @@
+// Everything that the planner's worker answers. These are plain functions, so tests call them without a browser.
+import { inventory } from "../cluster.js";
+import { archive } from "../export/archive.js";
+import { admit } from "../admission.js";
+import { redacted } from "../redaction.js";
+import { advice } from "./advice.js";
+import { details } from "./details.js";
+import { picture, topicNames } from "./picture.js";
+import { review } from "./review.js";
+import { steps } from "./steps.js";
+import { summary, type SummaryQuestion } from "./summary.js";
+
+export const ANSWERS = {
+  inventory,
+  steps,
+  picture,
+  summary,
+  review,
+  pinned: async (question: SummaryQuestion) => ({ ...(await summary(question)), steps: await steps(question) }),
+  advice,
+  topicNames,
+  details,
+  admit,
+  archive,
+  redacted,
+};

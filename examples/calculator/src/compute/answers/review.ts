@@ -1,0 +1,118 @@
+// The risks of the cluster and its changes, and the errors that an export needs consent for.
+import type { Cluster } from "podstripe";
+import { byImportance, risksOf, type Risk } from "podstripe-elements/data";
+import type { PlanResult } from "podstripe-elements/plan";
+import { cached } from "../cache.js";
+import { chainOf, type Chain, type Report } from "../chain.js";
+import { risksInChain } from "../chain-risks.js";
+import { risksOfInputs } from "../input-risks.js";
+import { auditOf, existing, impactOf, radiusOf } from "../reports.js";
+import { ignoresRacks, rackOption, type Step } from "../steps/step.js";
+import { worded } from "../wording.js";
+import type { SummaryQuestion } from "./summary.js";
+
+export interface ListedRisk extends Risk {
+  /** The number of the change that causes it. Absent if it is about the cluster. */
+  change?: number;
+}
+
+export interface Review {
+  /** For the selected time or failure, the most important first. */
+  risks: ListedRisk[];
+  /** The errors of all plans, for which the command would refuse them. */
+  errors: ListedRisk[];
+  /** Whether the risks are those of a whole audit, so that none means that all is well. */
+  isChecked: boolean;
+}
+
+const RACKS_UNKNOWN =
+  "broker racks are unknown, so the replicas of a partition may share a rack; load the list of brokers";
+
+export async function review(question: SummaryQuestion, report?: Report): Promise<Review> {
+  const chain = await chainOf(question, report);
+  const planned = risksOfPlans(chain, question.throttle);
+  const errors = planned.filter(({ kind }) => kind === "error");
+  const shown = question.time === "after" ? chain.end : chain.today;
+  const failure = radiusOf(shown, existing(shown, question.failed));
+  if (failure) {
+    const effects = failure.overview.lines.filter(
+      ({ label, severity }) => !severity && ["indirectly", "groups"].includes(label),
+    );
+    const infos = effects.map(({ text }): Risk => ({ kind: "info", text }));
+    return { risks: tidied([...risksIn(failure), ...infos]), errors, isChecked: false };
+  }
+
+  const risks = [
+    ...(question.time === "after" ? [...planned, ...outagesBefore(chain)] : []),
+    ...risksOfCluster(shown),
+    ...(await risksOfInputs(question.cluster)),
+  ];
+  return { risks: tidied(risks), errors, isChecked: auditOf(shown) !== undefined };
+}
+
+function risksOfPlans(chain: Chain, throttle: number | null): ListedRisk[] {
+  const risks = chain.steps.flatMap((step, at) => {
+    const impact = impactOf(step, throttle);
+    const own = [...risksOfStep(step), ...(impact ? risksIn(impact) : [])];
+    own.push(...risksInChain(chain, step));
+    return own.map((risk) => ({ ...risk, change: at + 1 }));
+  });
+  return tidied(risks);
+}
+
+/** Returns the plan as `podstripe apply` reads it. */
+export const savedPlanOf = cached(1, ({ start, plan }: Step) => (plan ? start.savePlan(plan) : undefined));
+
+const risksOfStep = cached(1, (step: Step): Risk[] => {
+  const { start, result, leaderCanary } = step;
+  const risks = risksIn(result ?? leaderCanary ?? {});
+  const saved = savedPlanOf(step);
+  if (saved === undefined) return risks;
+  if (ignoresRacks(start)) risks.push({ kind: "error", text: RACKS_UNKNOWN });
+  if (risks.some(({ kind }) => kind === "error")) return risks;
+  // `apply` also refuses some plans that only have warnings. The export resolves a conflict with the published rule.
+  const { overview } = start.validate(saved, { forApply: true, ...rackOption(start) });
+  const refusals = overview.risks?.filter(({ code, severity }) => severity === "error" && !code.startsWith("RULE_"));
+  return [...risksIn({ overview: { ...overview, risks: refusals, lines: [], notChecked: [] } }), ...risks];
+});
+
+/** Plans assume that their new replicas get in sync, which would hide today's outages. */
+function outagesBefore({ today, end }: Chain): Risk[] {
+  const [before, after] = [today, end].map((cluster) =>
+    auditOf(cluster)?.overview.lines.find(({ label, severity }) => label === "availability" && severity),
+  );
+  return before && !after ? [{ kind: "warning", text: `today, ${before.text}` }] : [];
+}
+
+function risksOfCluster(cluster: Cluster): Risk[] {
+  const audit = auditOf(cluster);
+  if (audit) return risksIn(audit);
+  return [{ kind: "unknown", text: "the health of the cluster", advice: "needs its topics and brokers" }];
+}
+
+/** Returns the risks of a result. Each skipped check has its own entry, which says what it needs. */
+function risksIn(result: PlanResult): Risk[] {
+  // Without a rule, there is no isolation to check.
+  const checks = result.overview?.notChecked.filter(({ what }) => what !== "isolation");
+  const skipped = checks?.map(({ what, needs }): Risk => ({
+    kind: "unknown",
+    text: what,
+    advice: `needs ${needs}`,
+  }));
+  // The export resolves a conflict with the published rule, and says so itself.
+  const risks = result.overview?.risks?.filter(({ code }) => code !== "RULE_CONFLICT");
+  const overview = result.overview && { ...result.overview, risks };
+  return [...risksOf({ ...result, overview }).filter(({ kind }) => kind !== "unknown"), ...(skipped ?? [])];
+}
+
+/** Sorts the risks, and lists each once. Only errors and warnings are repeated for each change that has them. */
+function tidied(risks: readonly ListedRisk[]): ListedRisk[] {
+  const listed: ListedRisk[] = [];
+  for (const risk of risks.toSorted(byImportance)) {
+    const text = worded(risk.text);
+    const isOwn = risk.change !== undefined && (risk.kind === "error" || risk.kind === "warning");
+    const isListed = listed.some((other) => other.text === text && (!isOwn || other.change === risk.change));
+    if (!isListed) listed.push({ ...risk, text, advice: risk.advice && worded(risk.advice) });
+  }
+  return listed;
+}

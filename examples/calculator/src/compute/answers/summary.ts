@@ -1,0 +1,128 @@
+// The headline and the four figures.
+import type { BlastRadius, Cluster, Overview, OverviewFigure, Share } from "podstripe";
+import * as data from "podstripe-elements/data";
+import type { Scenario, View } from "../../state/state.js";
+import { brokersNamed, capitalized, count, counted, stopped } from "../../words.js";
+import { chainOf, type Chain, type Report } from "../chain.js";
+import { auditOf, canariesOf, existing, impactOf, overflowsOf, radiusOf } from "../reports.js";
+import { worded } from "../wording.js";
+
+export interface SummaryQuestion extends Scenario, Pick<View, "time" | "failed"> {
+  throttle: number | null;
+}
+
+export interface Summary {
+  headline: string;
+  /** The canary that the headline is about, which the page then explains. */
+  about?: "pod" | "leader";
+  /** A second sentence. */
+  detail?: string;
+  figures: OverviewFigure[];
+}
+
+export async function summary(question: SummaryQuestion, report?: Report): Promise<Summary> {
+  const chain = await chainOf(question, report);
+  const shown = question.time === "after" ? chain.end : chain.today;
+  const failure = radiusOf(shown, existing(shown, question.failed));
+  if (failure) return ofFailure(shown, failure);
+  if (question.time === "today") return ofToday(chain, question);
+  return ofChanges(chain, question.throttle);
+}
+
+function ofFailure(cluster: Cluster, { set, racks, pods, overview }: BlastRadius): Summary {
+  const ids = set?.brokers ?? [];
+  const nameIn = (sets: BlastRadius["racks"]): string | null | undefined =>
+    sets.find(({ brokers }) => ids.length > 1 && brokers.join() === ids.join())?.name;
+  const rack = nameIn(racks);
+  const pod = nameIn(pods);
+  let event = `${brokersNamed(ids)} ${ids.length === 1 ? "fails" : "fail"}`;
+  if (pod) event = `pod ${pod} fails`;
+  if (rack) event = `rack ${rack} fails`;
+  const { offline, underMinIsr } = auditOf(cluster)?.health ?? {};
+  const already = data.alreadyDown({ offline: offline ?? 0, underMinIsr: (underMinIsr ?? 0) - (offline ?? 0) });
+  return {
+    headline: data.failureHeadline(event, overview),
+    detail: `This simulates the failure of ${brokersNamed(ids)}.${already}`,
+    figures: overview.figures ?? [],
+  };
+}
+
+const hostedBy = (cluster: Cluster, ids: readonly number[]): Share | undefined =>
+  radiusOf(cluster, ids)?.radius?.hosted;
+
+function ofToday(chain: Chain, { cluster, changes }: Scenario): Summary {
+  const audit = auditOf(chain.today);
+  if (!audit) return { headline: "The topics are still unknown.", detail: "Load them next.", figures: [] };
+  const { headline, figures = [] } = audit.overview;
+  const exposed = hostedBy(chain.today, canariesOf(chain).today);
+  const shown = exposed ? [data.exposureFigure({ now: exposed }), ...figures.slice(0, 3)] : figures;
+  // A loaded cluster opens on its health, and a simulated one is always healthy.
+  if (exposed && (cluster.kind !== "loaded" || changes.length > 0)) {
+    return { headline: data.exposureHeadline({ now: exposed }), about: "pod", figures: shown };
+  }
+  return { headline: sentence(headline), detail: healthOf(audit.overview, "availability"), figures: shown };
+}
+
+/** Returns the worst that an audit has found, or else its line with the label `usual`. */
+function healthOf({ risks = [], lines }: Overview, usual: string): string | undefined {
+  const worst = risks.find(({ severity }) => severity !== "info");
+  // A message may start with the name of a topic, which must keep its case.
+  if (worst) return sentence(`${worst.severity}: ${worst.message}`);
+  const line = lines.find(({ severity }) => severity) ?? lines.find(({ label }) => label === usual);
+  return line && sentence(`${line.label}: ${line.text}`);
+}
+
+const sentence = (text: string): string => stopped(capitalized(worded(text)));
+
+function ofChanges(chain: Chain, throttle: number | null): Summary {
+  const { today, end, steps, obstacle } = chain;
+  const { leader, ...canaries } = canariesOf(chain);
+  const now = leader ? undefined : hostedBy(end, canaries.after);
+  const exposed = now && { now, before: hostedBy(today, canaries.today) };
+  let exposure = data.figureOf("exposure", "no canary", "add one to limit it");
+  if (leader) exposure = data.leaderCanaryFigure(leader);
+  else if (exposed) exposure = data.exposureFigure(exposed);
+
+  const costs = steps.flatMap((step) => impactOf(step, throttle) ?? []).map(data.costOf);
+  const audit = auditOf(end);
+  const figures = [
+    exposure,
+    data.copyFigure(costs),
+    data.timeFigure(costs, throttle === null ? null : BigInt(throttle)),
+    data.diskFigure(auditOf(today), audit, overflowsOf(chain)),
+  ];
+  const next = `Change ${steps.length + 1}`;
+  if (obstacle?.isIncomplete) return { headline: `${next} is incomplete.`, detail: obstacle.message, figures };
+  if (obstacle)
+    return { headline: `${next} cannot be made.`, detail: sentence(`reason: ${obstacle.message}`), figures };
+
+  // The headline is about the last change. The exposure stays among the figures.
+  if (steps.at(-1)?.change.kind === "canary") {
+    if (leader) return { headline: data.leaderCanaryHeadline(leader), about: "leader", figures };
+    if (exposed) return { headline: data.exposureHeadline(exposed), about: "pod", figures };
+  }
+  return { headline: lastChangeHeadline(chain), detail: audit && healthOf(audit.overview, "rack failure"), figures };
+}
+
+function lastChangeHeadline({ today, end, steps }: Chain): string {
+  const name = `Change ${steps.length}`;
+  const { change, result, moves, placement } = steps.at(-1) ?? {};
+  if (result?.findings?.some(({ severity }) => severity === "error")) return `${name} has errors.`;
+  const growth = change?.kind === "rebalance" ? [] : growthOf(today, end);
+  if (growth.length > 0) return `Afterwards, the cluster has ${growth.join(", and ")}.`;
+  if (moves) return `${name} reassigns ${counted(moves.plan.partitions.length, "partition")}.`;
+  return placement?.overview ? sentence(placement.overview.headline) : `${name} moves no replica.`;
+}
+
+/** Returns a phrase such as "15 brokers instead of 12" for each size that differs. Retiring brokers do not count. */
+function growthOf(today: Cluster, end: Cluster): string[] {
+  const inService = ({ brokers, summary: { doubtful = [] } }: Cluster): number =>
+    brokers.length - doubtful.filter(({ reasons }) => reasons.includes("retiring")).length;
+  const sizes = [
+    { noun: "broker", before: inService(today), after: inService(end) },
+    { noun: "partition", before: today.summary.partitions, after: end.summary.partitions },
+  ];
+  return sizes.flatMap(({ noun, before, after }) =>
+    before === null || after === null || before === after ? [] : `${counted(after, noun)} instead of ${count(before)}`,
+  );
+}

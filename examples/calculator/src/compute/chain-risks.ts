@@ -1,0 +1,79 @@
+// The risks that follow from a list of changes, and that no single call of the library can give.
+import type { Cluster } from "podstripe";
+import type { Risk } from "podstripe-elements/data";
+import type { ChangeOf } from "../state/changes.js";
+import type { Exempt } from "../state/fields.js";
+import { brokersNamed, firstOf } from "../words.js";
+import { clusterBefore, type Chain } from "./chain.js";
+import { auditOf } from "./reports.js";
+import { obstaclesOfPod } from "./steps/canary.js";
+import { presentIn } from "./steps/moves.js";
+import type { Step } from "./steps/step.js";
+
+const KEYS_MOVE = "adding partitions changes the partition of existing keys, and cannot be undone";
+const MOVES_TWICE = "this may move data that an earlier change has moved; to copy less, try the canary first";
+const PUBLISHES = "the export publishes other pods or another rule, which then apply to every operator";
+
+export function risksInChain(chain: Chain, step: Chain["steps"][number]): Risk[] {
+  const { change } = step;
+  const at = chain.steps.indexOf(step);
+  const before = clusterBefore(chain, at) ?? step.start;
+  const warnings: string[] = [];
+  if (change.kind === "canary" && change.brokers && !step.leaderCanary) warnings.push(...obstaclesOfPod(step.start));
+  if (change.kind === "canary" && change.exempt) warnings.push(...ofExemptions(chain.end, change.exempt));
+  if (change.kind === "grow") warnings.push(KEYS_MOVE);
+  if (change.kind === "add") warnings.push(...ofAddition(before, change));
+  if (change.kind === "retire") warnings.push(...ofRetirement(before, chain.end, change));
+  const risks = warnings.map((text): Risk => ({ kind: "warning", text }));
+  const followsMoves = chain.steps.slice(0, at).some(({ moves }) => moves);
+  if (change.kind === "canary" && step.moves && followsMoves) risks.push({ kind: "info", text: MOVES_TWICE });
+  // For another change, the rule comes from an older link, and nobody has asked to publish it.
+  const isIntended = change.kind === "canary" || change.kind === "add";
+  if (publishes(chain.steps, at)) risks.push({ kind: isIntended ? "warning" : "error", text: PUBLISHES });
+  return risks;
+}
+
+function ofAddition({ brokers }: Cluster, change: ChangeOf<"add">): string[] {
+  const warnings: string[] = [];
+  const racks = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].sort();
+  if (change.rack !== "" && racks.length > 0 && !racks.includes(change.rack)) {
+    warnings.push(`rack ${change.rack} is new, so check its spelling; the cluster has ${firstOf(racks, 6)}`);
+  }
+  const existing = change.brokers?.filter((id) => brokers.some((broker) => broker.id === id)) ?? [];
+  if (existing.length > 0)
+    warnings.push(`the cluster already has ${brokersNamed(existing)}; remove this change if it is done`);
+  return warnings;
+}
+
+function ofExemptions({ topics }: Cluster, exempt: Exempt): string[] {
+  const names = topics?.map(({ name }) => name) ?? [];
+  const unknown = [
+    ...exempt.topics.filter((name) => !names.includes(name)),
+    ...exempt.prefixes.filter((prefix) => !names.some((name) => name.startsWith(prefix))).map((prefix) => `${prefix}*`),
+  ];
+  return unknown.length > 0 ? [`no topic matches ${firstOf(unknown)}, so check the topics to keep out of the pod`] : [];
+}
+
+function ofRetirement(before: Cluster, end: Cluster, { brokers }: ChangeOf<"retire">): string[] {
+  const warnings: string[] = [];
+  const present = presentIn(before, brokers);
+  const gone = brokers.filter((id) => !present.includes(id));
+  if (gone.length > 0) warnings.push(`the cluster has no ${brokersNamed(gone)}; remove this change if it is done`);
+  // The plan may be partial, or a later change may use the brokers again.
+  const used = auditOf(end)?.load.filter(({ broker, replicas }) => replicas > 0 && brokers.includes(broker)) ?? [];
+  if (used.length > 0) {
+    const named = brokersNamed(used.map(({ broker }) => broker));
+    warnings.push(`replicas are on ${named} after the last change, so they cannot be stopped`);
+  }
+  return warnings;
+}
+
+/** Returns whether the cluster has published other pods or another rule than a step needs. */
+export function publishes(steps: readonly Step[], at: number): boolean {
+  const [earlier, own] = [steps[at - 1], steps[at]].map((step) => step?.start);
+  if (!own?.summary.settings?.published?.rules.length) return false;
+  if (!earlier) return own.summary.conflict !== undefined;
+  const keyOf = ({ rules, brokers }: Cluster): string =>
+    JSON.stringify([rules, brokers.map(({ id, pod }) => [id, pod])]);
+  return keyOf(earlier) !== keyOf(own);
+}

@@ -1,0 +1,115 @@
+// The folder of one change: its files, and the instructions to run it.
+import type { Plan } from "podstripe";
+import type { Change } from "../../state/changes.js";
+import type { Pace } from "../../state/state.js";
+import { savedPlanOf } from "../answers/review.js";
+import type { Chain } from "../chain.js";
+import { rackOption, type Step } from "../steps/step.js";
+import { publishes } from "../chain-risks.js";
+import { PUBLISH, describeCommand, applyCommand, reassignCommands, topicsCommands } from "./commands.js";
+import { settingsOf } from "./settings.js";
+
+export interface Folder {
+  name: string;
+  files: Record<string, string>;
+  /** The lines of its part of the README. */
+  instructions: string[];
+}
+
+export interface FolderOptions {
+  pace: Pace;
+  withBatches: boolean;
+  /** A design has no real brokers, so it gets only its settings. */
+  withPlans: boolean;
+}
+
+const NAMES: Record<Change["kind"], string> = {
+  canary: "canary",
+  add: "add-brokers",
+  retire: "retire-brokers",
+  rebalance: "rebalance",
+  create: "create-topics",
+  grow: "add-partitions",
+  plan: "pasted-plan",
+};
+
+/** Messages can quote the user's names, so each is a comment on a single line. */
+export const comment = (message: string): string => `# ${message.replaceAll(/[\p{Cc}\s]+/gu, " ")}`;
+
+const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
+export const indented = (commands: readonly string[]): string[] => ["", ...commands.map((own) => `  ${own}`), ""];
+
+export function folderOf({ steps }: Chain, step: Chain["steps"][number], options: FolderOptions): Folder {
+  const at = steps.indexOf(step);
+  const name = `${String(at + 1).padStart(String(steps.length).length, "0")}-${NAMES[step.change.kind]}`;
+  const settings = settingsOf(step.start);
+  const folder: Folder = { name, files: { ...settings }, instructions: preparations(step) };
+  const saved = options.withPlans ? savedPlanOf(step) : undefined;
+  const commands = settings && publishes(steps, at) ? [PUBLISH] : [];
+  if (saved !== undefined) {
+    folder.files["plan.json"] = `${saved}\n`;
+    commands.push(applyCommand(step.moves && options.pace));
+  }
+  if (!settings && step.start.rules.length > 0) {
+    folder.instructions.push(
+      "This folder has no settings, because they cannot express the cluster's rules. Use your own.",
+    );
+  }
+  if (commands.length > 0) folder.instructions.push(...indented([`(cd ${name} && ${commands.join(" && ")})`]));
+  else folder.instructions.push("There is no plan to run.", "");
+  if (saved !== undefined) addKafkaFiles(folder, step, options);
+  if (step.change.kind === "retire") {
+    const ids = step.change.brokers.join(",");
+    folder.instructions.push(
+      `After the last change, stop the brokers ${ids}, if this lists no partition:`,
+      ...indented([describeCommand(ids)]),
+    );
+  }
+  return folder;
+}
+
+function preparations({ start, added = [], leaderCanary }: Step): string[] {
+  if (leaderCanary)
+    return ["A leader canary needs no plan. Add --leader-canary to podstripe deploy for each new build."];
+  if (added.length === 0) return [];
+  const brokers = start.brokers.filter(({ id }) => added.includes(id));
+  const lines = brokers.map(({ id, rack }) => comment(`node.id=${id}${rack ? `, broker.rack=${rack}` : ""}`));
+  return ["First start these brokers:", ...lines];
+}
+
+/** Adds the files and the commands for Kafka's own tools. */
+function addKafkaFiles({ name, files, instructions }: Folder, step: Step, { pace, withBatches }: FolderOptions): void {
+  const { start, plan, moves, placement, result } = step;
+  const creation = placement && topicsCommands(placement);
+  if (creation) {
+    files["kafka-topics.txt"] = creation;
+    instructions.push(`Or run the commands in ${name}/kafka-topics.txt.`, "");
+  }
+  if (!plan || !moves) return;
+  files["rollback.json"] = fileOf(moves.rollback);
+  // Kafka's tool cannot throttle a move while one of its brokers is down.
+  const down = result?.notes?.find(({ code }) => code === "SOURCE_BROKER_DOWN");
+  const throttle = down ? null : pace.throttle;
+  if (down) instructions.push(comment(down.message));
+  if (!withBatches || pace.perBroker === null) {
+    instructions.push(
+      "Or use Kafka's tools. Elect the leaders once --verify reports that all moves are complete:",
+      ...indented(reassignCommands(`${name}/plan.json`, throttle)),
+    );
+    return;
+  }
+  const limits = { throttle: pace.throttle, maxMovesPerBroker: pace.perBroker };
+  const { batches, findings } = start.batches(plan, { ...limits, ...rackOption(start) });
+  const errors = findings.filter(({ severity }) => severity === "error");
+  instructions.push(...errors.slice(0, 10).map(({ message }) => comment(`Error: ${message}`)));
+  const batchName = (at: number): string =>
+    `batches/batch-${String(at + 1).padStart(Math.max(3, String(batches.length).length), "0")}`;
+  for (const [at, batch] of batches.entries()) {
+    files[`${batchName(at)}.json`] = fileOf(batch.plan);
+    files[`${batchName(at)}-rollback.json`] = fileOf(batch.rollback);
+  }
+  instructions.push(
+    "Or use Kafka's tools. Run each batch once --verify reports the previous one complete, and elect the leaders last:",
+    ...indented(reassignCommands(`${name}/${batchName(0)}.json`, throttle)),
+  );
+}

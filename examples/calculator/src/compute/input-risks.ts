@@ -1,0 +1,41 @@
+// The risks that come from the loaded inputs: conflicts, skipped lines, and signs of missing topics.
+import type { Cluster, Finding, NoteCode } from "podstripe";
+import type { Risk } from "podstripe-elements/data";
+import type { Source } from "../state/state.js";
+import { cached } from "./cache.js";
+import { todayOf } from "./cluster.js";
+import { mergedOf, textsOf } from "./inputs.js";
+
+/** The notes that mean that an input does not count in full. */
+const DOUBTS: readonly NoteCode[] = ["INPUTS_CONFLICT", "RULE_REPLACED", "LINES_SKIPPED"];
+
+export async function risksOfInputs(source: Source): Promise<Risk[]> {
+  if (source.kind !== "loaded") return [];
+  const { cluster, outdated } = await todayOf(source);
+  const { inputs, notes } = await mergedOf(textsOf(source.inputs));
+  const risks = [...omissionsOf(cluster)];
+  const warn = (text: string): void => void risks.push({ kind: "warning", text });
+  if (outdated) warn(`the loaded settings are out of date, so the published rule is used: ${outdated}`);
+  for (const { code, message } of notes) {
+    if (!DOUBTS.includes(code)) risks.push({ kind: "note", text: message });
+    else if (code !== "RULE_REPLACED" || !outdated) warn(message);
+  }
+  for (const [at, input] of inputs.entries()) {
+    const name = source.inputs[at]?.name || `input ${at + 1}`;
+    if (input.error) warn(`${name} is ignored: ${input.error.message}`);
+    for (const { code, message } of input.notes) if (DOUBTS.includes(code)) warn(`${name}: ${message}`);
+  }
+  return risks;
+}
+
+/**
+ * Returns the warnings about a filtered listing. Most calls take such a listing as the user's choice of topics, but the
+ * page speaks of the whole cluster. So it asks `drain`, which needs every topic.
+ */
+const omissionsOf = cached(1, (cluster: Cluster): Risk[] => {
+  const [broker] = cluster.brokers;
+  if (!broker || !cluster.summary.partitions) return [];
+  const { findings } = cluster.drain([broker.id], { maxMoves: 1, rackAware: false });
+  const isOmission = ({ code }: Finding): boolean => code === "PARTIAL_VIEW";
+  return findings.filter(isOmission).map(({ message }) => ({ kind: "warning", text: message }));
+});

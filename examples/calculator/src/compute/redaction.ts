@@ -1,0 +1,80 @@
+// The state without hosts, configs or the names of topics, for sharing.
+import { merge, type Snapshot } from "podstripe";
+import type { Change } from "../state/changes.js";
+import type { Exempt } from "../state/fields.js";
+import type { State } from "../state/state.js";
+import { contentOf } from "../state/text.js";
+import { todayOf } from "./cluster.js";
+import { seedOf } from "./steps/topics.js";
+
+/** Gives each topic the name that it has after redaction. */
+class Names {
+  private readonly names: Map<string, string>;
+
+  constructor(names: readonly string[], redactedNames: readonly string[]) {
+    this.names = new Map(names.map((name, at) => [name, redactedNames[at] ?? ""]));
+  }
+
+  of(name: string): string {
+    if (name === "") return "";
+    const own = this.names.get(name) ?? `new-topic-${this.names.size + 1}`;
+    this.names.set(name, own);
+    return own;
+  }
+
+  /** A prefix becomes the list of the topics that have it. */
+  exempt({ topics, prefixes, internal }: Exempt): Exempt {
+    const matching = [...this.names.keys()].filter((name) => prefixes.some((prefix) => name.startsWith(prefix)));
+    return { topics: [...new Set([...topics, ...matching])].map((name) => this.of(name)), prefixes: [], internal };
+  }
+}
+
+/** Replaces the inputs with one redacted snapshot, and renames the topics of the changes to match. */
+export async function redacted(state: State): Promise<State> {
+  const { cluster: source, changes, view, pinned } = state;
+  if (source.kind !== "loaded") return state;
+  const { cluster } = await todayOf(source);
+  const text = cluster.toJson({ redact: true });
+  // Redaction keeps the order of the topics.
+  const [real = [], renamed = []] = [cluster.topics, (JSON.parse(text) as Snapshot).topics].map((topics) =>
+    topics?.map(({ name }) => name),
+  );
+  const names = new Names(real, renamed);
+  // A prefix may match a topic that a later change creates.
+  for (const change of changes)
+    if (change.kind === "create") for (const { name } of change.topics) names.of(name.trim());
+  const all = (own: readonly Change[]): Promise<Change[]> => Promise.all(own.map((it) => redactedChange(it, names)));
+  return {
+    ...state,
+    cluster: { ...source, inputs: [{ text, name: "", replaces: [] }], assumed: null },
+    changes: await all(changes),
+    view: { ...view, topic: names.of(view.topic) },
+    pinned: pinned && { ...pinned, changes: await all(pinned.changes) },
+  };
+}
+
+async function redactedChange(change: Change, names: Names): Promise<Change> {
+  switch (change.kind) {
+    case "canary":
+      return { ...change, exempt: change.exempt && names.exempt(change.exempt) };
+    case "create":
+      return {
+        ...change,
+        seed: seedOf(change),
+        topics: change.topics.map((own) => ({ ...own, name: names.of(own.name.trim()), configs: "" })),
+      };
+    case "grow":
+      return { ...change, seed: seedOf(change), topic: names.of(change.topic) };
+    case "plan": {
+      const { plan } = merge({ inputs: [await contentOf(change.text || "{}")] });
+      const rows = plan?.partitions.map(({ topic, partition, replicas }) => ({
+        topic: names.of(topic),
+        partition,
+        replicas,
+      }));
+      return { ...change, text: rows ? JSON.stringify({ version: 1, partitions: rows }) : "" };
+    }
+    default:
+      return change;
+  }
+}

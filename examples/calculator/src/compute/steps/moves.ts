@@ -1,0 +1,56 @@
+// The changes that move replicas between brokers, apart from the canary.
+import { merge, type Cluster } from "podstripe";
+import type { ChangeOf } from "../../state/changes.js";
+import { rejectionText } from "../wording.js";
+import { Incomplete, planned, rackOption, type Step } from "./step.js";
+
+export function addStep(before: Cluster, change: ChangeOf<"add">): Step {
+  const { count, brokers, rack, pod, diskBytes } = change;
+  const known = new Set(before.brokers.map(({ id }) => id));
+  const missing = brokers?.filter((id) => !known.has(id));
+  const options = { rack: rack || null, pod: pod || null, diskBytes };
+  const start = missing?.length === 0 ? before : before.addBrokers(missing ?? count, options);
+  const added = start.brokers.map(({ id }) => id).filter((id) => !known.has(id));
+  if (!change.fill) return { start, after: start, added };
+  const internalTopics = change.internalTopics || null;
+  return { ...planned(start, (racks) => start.fill(brokers ?? added, { ...racks, internalTopics })), added };
+}
+
+export function retireStep(before: Cluster, { brokers, partial }: ChangeOf<"retire">): Step {
+  if (brokers.length === 0) throw new Incomplete("Select the brokers to retire.");
+  // In newer input, the brokers may already be gone.
+  const present = presentIn(before, brokers);
+  if (present.length === 0) return { start: before, after: before };
+  return planned(before, (options) => before.drain(present, { ...options, partial }));
+}
+
+/** Returns the brokers that are listed or hold a replica. */
+export function presentIn(cluster: Cluster, ids: readonly number[]): number[] {
+  const holds = (id: number): boolean =>
+    cluster.topics?.some(({ partitions }) => partitions.some(({ replicas }) => replicas.includes(id))) ?? false;
+  return ids.filter((id) => cluster.brokers.some((broker) => broker.id === id) || holds(id));
+}
+
+export function rebalanceStep(before: Cluster, change: ChangeOf<"rebalance">): Step {
+  const { maxMoves, bytesOnly, partial } = change;
+  const internalTopics = change.internalTopics || null;
+  return planned(before, (options) => before.rebalance({ ...options, maxMoves, bytesOnly, partial, internalTopics }));
+}
+
+/** `text` is a plan from any tool. */
+export function pastedStep(before: Cluster, text: string): Step {
+  if (text.trim() === "") throw new Incomplete("Paste a plan, or drop its file on the page.");
+  const { plan, inputs } = merge({ inputs: [text] });
+  const [{ error = null, what = null } = {}] = inputs;
+  if (error) throw new Error(rejectionText(error, "a reassignment plan"));
+  if (!plan) throw new Error(`this is ${what}, not a plan`);
+  // A saved plan also has its goal, and the state that it expects.
+  const input = text.includes('"podstripePlan"') ? text : plan;
+  const result = before.validate(input, rackOption(before));
+  const step = { start: before, after: before.after(input), result, plan: input };
+  // Only a plan that changes existing partitions has figures.
+  if (result.overview.figures === undefined) return step;
+  // This throws for a plan whose cost cannot be estimated, such as one for partitions that do not exist.
+  before.impact(input, rackOption(before));
+  return { ...step, moves: { plan, rollback: before.rollback(input).plan } };
+}

@@ -1,0 +1,55 @@
+// The changes that place new partitions.
+import type { Cluster, Placement } from "podstripe";
+import type { ChangeOf } from "../../state/changes.js";
+import { Incomplete, rackOption, type Step } from "./step.js";
+
+export function createStep(before: Cluster, change: ChangeOf<"create">): Step {
+  const { topics, balance } = change;
+  if (topics.length === 0) throw new Incomplete("Add a topic.");
+  const requested = topics.map(({ name, partitions, replicationFactor, bytes, configs }) => {
+    if (name.trim() === "") throw new Incomplete("Enter the topic's name.");
+    return { name: name.trim(), partitions, replicationFactor, expectedBytes: bytes, configs: configsOf(configs) };
+  });
+  const options = { balance, seed: seedOf(change) };
+  return placed(before, before.place(requested, { ...options, requireRacks: true, ...rackOption(before) }));
+}
+
+export function growStep(before: Cluster, change: ChangeOf<"grow">): Step {
+  const { topic, partitions, balance } = change;
+  if (topic === "") throw new Incomplete("Enter one of the cluster's topics.");
+  const options = { balance, seed: seedOf(change), requireRacks: true, ...rackOption(before) };
+  return placed(before, before.addPartitions(topic, partitions, options));
+}
+
+const placed = (start: Cluster, placement: Placement): Step => ({
+  start,
+  after: start.after(placement),
+  result: placement,
+  plan: placement,
+  placement,
+});
+
+/**
+ * Returns the change's seed, or else FNV-1a of its names. A fixed seed would start every topic on the same brokers, and
+ * a random one would not survive a link.
+ */
+export function seedOf(change: ChangeOf<"create" | "grow">): string {
+  if (change.seed !== "") return change.seed;
+  const names = change.kind === "grow" ? change.topic : change.topics.map(({ name }) => name.trim()).join();
+  return String(
+    [...names].reduce((hash, character) => Math.imul(hash ^ character.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5),
+  );
+}
+
+/** Reads lines of `name=value`. Blank lines and comments are skipped, as in a properties file. */
+function configsOf(text: string): Record<string, string> {
+  const configs = new Map<string, string>();
+  for (const [at, line] of text.split(/\r\n?|\n/).entries()) {
+    if (/^\s*(#|$)/.test(line)) continue;
+    const [, name, value = ""] = /^\s*([^\s=]+)\s*=(.*)$/.exec(line) ?? [];
+    if (name === undefined) throw new Error(`line ${at + 1} of the configs is not name=value`);
+    if (configs.has(name)) throw new Error(`the config ${name} is given twice`);
+    configs.set(name, value.trim());
+  }
+  return Object.fromEntries(configs);
+}

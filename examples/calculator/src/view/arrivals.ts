@@ -1,0 +1,86 @@
+// Input that arrives anywhere on the page: dropped files, and text that is pasted outside a field.
+import { stateOfFile } from "../sharing/file.js";
+import { withAddedIds, withInputs, withPlan } from "../state/edits.js";
+import { isEmpty, type Input } from "../state/state.js";
+import { MOST_SHORT, textOfFile, textOfString } from "../state/text.js";
+import { messageOf } from "../words.js";
+import type { Notice, Page } from "./page.js";
+
+export const PASTE_BOX = "paste-box";
+
+export const faultNotice = (fault: unknown): Notice => ({ faults: [{ message: messageOf(fault) }], notes: [] });
+
+export async function takeFiles(page: Page, files: readonly File[]): Promise<void> {
+  try {
+    const inputs = files.map(async (file) => ({
+      text: await textOfFile(file),
+      name: file.name,
+      replaces: [],
+    }));
+    await page.take(await Promise.all(inputs));
+  } catch (fault) {
+    page.show({ notice: faultNotice(fault) });
+  }
+}
+
+export async function takeText(page: Page, content: string): Promise<void> {
+  await page.take([{ text: await textOfString(content), name: "", replaces: [] }]);
+}
+
+export function listen(page: Page): void {
+  addEventListener("dragover", (event) => {
+    if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
+  });
+  addEventListener("drop", (event) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    void takeFiles(page, files);
+  });
+  addEventListener("paste", (event) => {
+    const content = event.clipboardData?.getData("text") ?? "";
+    const { target } = event;
+    if (content.trim() === "" || target instanceof HTMLInputElement) return;
+    // A text area gets a short text as usual. The empty box for inputs loads it at once.
+    const isEdited = target instanceof HTMLTextAreaElement && (target.id !== PASTE_BOX || target.value !== "");
+    if (isEdited && content.length <= MOST_SHORT) return;
+    event.preventDefault();
+    void takeText(page, content);
+  });
+}
+
+/** Opens a file of the calculator, or else adds the inputs. Rejects if that fails, and then changes nothing. */
+export async function admit(page: Page, added: readonly Input[]): Promise<void> {
+  const saved = (await Promise.all(added.map(({ text }) => stateOfFile(text)))).find(Boolean);
+  if (saved) {
+    page.set(saved);
+    return page.show({ open: undefined, notice: undefined, editsCluster: false });
+  }
+  const { cluster } = page.state;
+  await add(page, cluster.kind === "loaded" ? cluster.inputs : [], added, false);
+}
+
+async function add(page: Page, older: readonly Input[], added: readonly Input[], keepsAll: boolean): Promise<void> {
+  const admission = await page.answers.planner.call("admit", { inputs: older, added, keepsAll });
+  const { inputs, plans, replaced, rejected, notes } = admission;
+  const hasNew = rejected.length + plans.length < added.length;
+  const addedIds = page.answers.planner.get("steps").current?.map(({ made }) => made?.added) ?? [];
+  const loaded = hasNew ? withInputs(withAddedIds(page.state, addedIds), inputs) : page.state;
+  // The plans were added the first time.
+  const state = keepsAll ? loaded : plans.reduce(withPlan, loaded);
+  page.set(state);
+
+  const notice: Notice = { faults: rejected, notes };
+  if (plans.length > 0 && isEmpty(state.cluster))
+    notice.notes.push("The plan is kept. Load the cluster that it is for.");
+  if (replaced.length > 0) {
+    notice.notes.push(`The new input has replaced ${replaced.join("; ")}.`);
+    notice.keepAll = () =>
+      void add(page, older, added, true).catch((fault) => page.show({ notice: faultNotice(fault) }));
+  }
+  // A pasted text that was rejected stays in the box, so that it can be corrected.
+  const [{ name, text } = { name: "", text: "" }] = added;
+  const draft = rejected.length > 0 && name === "" && typeof text === "string" ? text : "";
+  const open = plans.length > 0 ? state.changes.findLastIndex(({ kind }) => kind === "plan") : page.ui.open;
+  page.show({ notice, draft, open, ...(hasNew && { editsCluster: true, selected: [] }) });
+}

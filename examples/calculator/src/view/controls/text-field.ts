@@ -1,0 +1,111 @@
+// A labelled field whose text is applied when typing pauses. Rejected text stays in it, with the reason.
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
+import { messageOf } from "../../words.js";
+
+/** Milliseconds after the last keystroke at which the text is applied. */
+const PAUSE = 300;
+
+let fields = 0;
+
+/** Dispatches a bubbling `validity` event when its problem changes. */
+@customElement("text-field")
+export class TextField extends LitElement {
+  @property() label = "";
+  @property() value = "";
+  @property() placeholder = "";
+  @property() kind: "text" | "numeric" | "decimal" | "lines" = "text";
+  /** The id of a datalist. */
+  @property() suggestions = "";
+  /** Applies the text. It throws to reject it. */
+  @property({ attribute: false }) accept: (text: string) => void = () => {};
+  /** Why the text was not applied, or an empty string. */
+  @state() problem = "";
+  @state() private text = "";
+  /** Whether the text is the user's. The value does not replace it until the field loses the focus. */
+  private isEditing = false;
+  private pause: ReturnType<typeof setTimeout> | undefined;
+  private readonly controlId = `field-${(fields += 1)}`;
+
+  protected override createRenderRoot(): HTMLElement {
+    return this;
+  }
+
+  protected override willUpdate(changed: PropertyValues): void {
+    if (changed.has("value") && !this.isEditing) this.discard();
+  }
+
+  protected override updated(changed: PropertyValues): void {
+    if (changed.get("problem") !== undefined) this.dispatchEvent(new Event("validity", { bubbles: true }));
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    clearTimeout(this.pause);
+    if (this.problem !== "") document.querySelector("placement-calculator")?.dispatchEvent(new Event("validity"));
+  }
+
+  /** Replaces the text with the value. */
+  discard(): void {
+    clearTimeout(this.pause);
+    this.pause = undefined;
+    this.text = this.value;
+    this.problem = "";
+    this.isEditing = false;
+  }
+
+  override render(): TemplateResult {
+    const { controlId: id, problem } = this;
+    const control =
+      this.kind === "lines"
+        ? html`<textarea
+            id=${id}
+            rows="2"
+            spellcheck="false"
+            placeholder=${this.placeholder}
+            .value=${live(this.text)}
+          ></textarea>`
+        : html`<input
+            id=${id}
+            inputmode=${this.kind}
+            autocomplete="off"
+            spellcheck="false"
+            list=${this.suggestions || nothing}
+            placeholder=${this.placeholder}
+            aria-invalid=${problem !== ""}
+            aria-describedby=${problem === "" ? nothing : `${id}-problem`}
+            .value=${live(this.text)}
+          />`;
+    return html`<div class="field" @input=${this.typed} @change=${this.flush} @focusout=${this.left}>
+      <label for=${id}>${this.label}</label>
+      ${control}
+      ${problem === "" ? nothing : html`<span id="${id}-problem" class="fault" role="alert">${problem}</span>`}
+    </div>`;
+  }
+
+  private typed({ target }: Event): void {
+    this.text = (target as HTMLInputElement).value;
+    this.isEditing = true;
+    clearTimeout(this.pause);
+    this.pause = setTimeout(() => this.flush(), PAUSE);
+  }
+
+  private left(): void {
+    this.flush();
+    this.isEditing = false;
+  }
+
+  /** Applies text that is waiting for the pause. */
+  private flush(): void {
+    if (this.pause === undefined) return;
+    clearTimeout(this.pause);
+    this.pause = undefined;
+    try {
+      this.accept(this.text);
+      this.problem = "";
+    } catch (fault) {
+      this.problem = messageOf(fault);
+    }
+  }
+}

@@ -1,6 +1,0 @@
-/** The progress of a long computation. */
-export interface Step {
-  done: number;
-  of: number;
-  words: string;
-}
