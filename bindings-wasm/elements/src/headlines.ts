@@ -7,15 +7,21 @@ import { plainCounted as counted } from "./words.js";
 export interface Exposed {
   before?: Share;
   now: Share;
+  /** The size of the pod, if `before` is for the same brokers without a pod. */
+  newPodSize?: number;
 }
 
 const differs = ({ before, now }: Exposed): boolean => before !== undefined && before.percent !== now.percent;
 
 export function exposureHeadline(exposed: Exposed): string {
-  const { before, now } = exposed;
+  const { before, now, newPodSize } = exposed;
   if (now.part === 0) return "The canary pod tests nothing, because it holds no partition.";
   const reach = `can reach ${now.percent}% of the partitions`;
   if (!differs(exposed)) return `A bad build on the canary brokers ${reach}.`;
+  if (newPodSize !== undefined) {
+    const today = `A bad build on ${counted(newPodSize, "broker")} can reach ${before?.percent}% of partitions today`;
+    return `${today}, and ${now.percent}% with a canary pod.`;
+  }
   return `With this canary pod, a bad build ${reach}, instead of ${before?.percent}% today.`;
 }
 

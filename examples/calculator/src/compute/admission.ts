@@ -13,6 +13,8 @@ export interface Admission {
   plans: Text[];
   /** What no longer counts of the older inputs, in words. */
   replaced: string[];
+  /** Whether the new inputs list the topics again, and so may show the result of plans that have run. */
+  isNewer: boolean;
   rejected: Rejection[];
   /** What was taken from each zip. */
   notes: string[];
@@ -66,7 +68,8 @@ export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admis
     replaced.push(`the earlier ${part}, and lacks ${firstOf(gone)}`);
   }
   const notes = opened.flatMap(({ note }) => note ?? []);
-  return { inputs: [...kept, ...accepted.map(({ input }) => input)], plans, replaced, rejected, notes };
+  const isNewer = older.some(({ topics }) => topics !== null) && complete.some(({ facts }) => facts.topics !== null);
+  return { inputs: [...kept, ...accepted.map(({ input }) => input)], plans, replaced, isNewer, rejected, notes };
 }
 
 /** A list of brokers that someone has written, such as an inventory or a map of pods, may have only some. */

@@ -11,7 +11,7 @@ import { presentIn } from "./steps/moves.js";
 import type { Step } from "./steps/step.js";
 
 const KEYS_MOVE = "adding partitions changes the partition of existing keys, and cannot be undone";
-const MOVES_TWICE = "this may move data that an earlier change has moved; to copy less, try the canary first";
+const MOVES_TWICE = "this may move data that an earlier change has moved; another order may copy more or less";
 const PUBLISHES = "the export publishes other pods or another rule, which then apply to every operator";
 
 export function risksInChain(chain: Chain, step: Chain["steps"][number]): Risk[] {

@@ -4,6 +4,7 @@ import { zonesOf } from "../state/design.js";
 import { designOf, type Source } from "../state/state.js";
 import { cachedByValue } from "./cache.js";
 import { snapshotOf } from "./designed.js";
+import { withDiskSize } from "./disks.js";
 import { clusterOfInputs, described, mergedOf, textsOf } from "./inputs.js";
 import { membersOf, withPod } from "./pods.js";
 import { worded } from "./wording.js";
@@ -20,7 +21,8 @@ export interface Today {
 export const todayOf = cachedByValue(2, async (source: Source): Promise<Today> => {
   const given = await clusterOf(source);
   const outdated = given.summary.conflict;
-  const cluster = outdated === undefined ? given : asPublished(given);
+  let cluster = outdated === undefined ? given : asPublished(given);
+  if (source.kind === "loaded" && source.diskBytes !== null) cluster = withDiskSize(cluster, source.diskBytes);
   const assumed = withAssumedRule(cluster, source);
   return { cluster: assumed, isAssumed: assumed !== cluster, outdated };
 });
@@ -67,6 +69,8 @@ export interface Inventory {
   missing: Fact[];
   /** Whether a topic does not show its `min.insync.replicas`. */
   lacksMinIsr: boolean;
+  /** Whether the sizes of replicas are known, but no disk's size is. */
+  lacksDiskSize: boolean;
   /** Whether a plan is among the inputs, beside the topics that it is for. */
   hasPlan: boolean;
 }
@@ -95,6 +99,8 @@ export async function inventory(source: Source): Promise<Inventory> {
       })) ?? [],
     missing: merged ? missing : [],
     lacksMinIsr: (merged?.topicsWithoutMinIsr ?? 0) > 0,
+    // Parsing the snapshot of a large cluster takes seconds, so it is searched.
+    lacksDiskSize: sizes > 0 && merged?.snapshot.includes('"disks":[') === false,
     hasPlan: Boolean(merged?.plan?.partitions.length) && merged?.inputs.some((own) => own.topics !== null) === true,
   };
 }

@@ -1,7 +1,7 @@
 // Turns a design into a snapshot. Kafka's placer places its topics.
 import { place, type PlacedTopic } from "podstripe";
-import { sizeText } from "podstripe-elements/data";
 import { topicsOf, type Design } from "../state/design.js";
+import { disksOf } from "./disks.js";
 import { placeRequestOf } from "./place-request.js";
 
 const DIRECTORY = "/data";
@@ -44,17 +44,6 @@ export function snapshotOf(design: Design): string {
     broker,
     logDirs: [{ logDir: DIRECTORY, error: null, partitions }],
   }));
-  const disks = diskBytes === null ? undefined : [...logs].map(([broker, own]) => diskOf(broker, own, diskBytes));
+  const disks = diskBytes === null ? undefined : disksOf(listed, diskBytes, "Add brokers, or enlarge the disks");
   return JSON.stringify({ ...snapshot, logDirs: { version: 1, brokers: listed }, disks });
-}
-
-function diskOf(broker: number, logs: readonly Log[], totalBytes: number): object {
-  const used = logs.reduce((sum, { size }) => sum + size, 0);
-  if (used > totalBytes) {
-    const [needed, size] = [used, totalBytes].map((bytes) => sizeText(BigInt(bytes)));
-    throw new Error(
-      `the topics do not fit: broker ${broker} needs ${needed}, and its disk has ${size}. Add brokers, or enlarge the disks`,
-    );
-  }
-  return { broker, logDir: DIRECTORY, totalBytes, usableBytes: totalBytes - used };
 }

@@ -9,11 +9,15 @@ import { mergedOf, textsOf } from "./inputs.js";
 /** The notes that mean that an input does not count in full. */
 const DOUBTS: readonly NoteCode[] = ["INPUTS_CONFLICT", "RULE_REPLACED", "LINES_SKIPPED"];
 
+const DISKS_ASSUMED =
+  "where no input shows a disk's size, each log directory has the size that you entered, and holds only the loaded replicas";
+
 export async function risksOfInputs(source: Source): Promise<Risk[]> {
   if (source.kind !== "loaded") return [];
   const { cluster, outdated } = await todayOf(source);
   const { inputs, notes } = await mergedOf(textsOf(source.inputs));
   const risks = [...omissionsOf(cluster)];
+  if (source.diskBytes !== null) risks.push({ kind: "info", text: DISKS_ASSUMED });
   const warn = (text: string): void => void risks.push({ kind: "warning", text });
   if (outdated) warn(`the loaded settings are out of date, so the published rule is used: ${outdated}`);
   for (const { code, message } of notes) {

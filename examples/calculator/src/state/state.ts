@@ -28,6 +28,8 @@ const Loaded = v.object({
   inputs: v.optional(v.array(Input), []),
   /** For the topics that do not show their own. */
   minIsr: orNull(v.number()),
+  /** The size of each log directory, for the brokers that do not show theirs. */
+  diskBytes: orNull(Count),
   assumed,
 });
 export type Loaded = v.InferOutput<typeof Loaded>;

@@ -123,12 +123,13 @@ function progress({ answers: { planner } }: Page): unknown {
 }
 
 function notice(page: Page): unknown {
-  const { faults = [], notes = [], keepAll } = page.ui.notice ?? {};
+  const { faults = [], notes = [], keepAll, isReplanned } = page.ui.notice ?? {};
   if (faults.length + notes.length === 0) return nothing;
   const leave = (act: () => void) => (): void => {
     act();
     page.show({ notice: undefined }, "#paste-box, .times button");
   };
+  const removeChanges = (): void => page.set({ ...page.state, changes: [] });
   return html`<div class="notice ${faults.length > 0 ? "error" : ""}" role=${faults.length > 0 ? "alert" : "status"}>
     <div>
       ${faults.map(
@@ -139,6 +140,7 @@ function notice(page: Page): unknown {
       ${notes.map((note) => html`<p>${note}</p>`)}
     </div>
     ${keepAll ? html`<button class="button" @click=${leave(keepAll)}>Keep both</button>` : nothing}
+    ${isReplanned ? html`<button class="button" @click=${leave(removeChanges)}>Remove the changes</button>` : nothing}
     <button class="button" @click=${leave(() => {})}>Dismiss</button>
   </div>`;
 }

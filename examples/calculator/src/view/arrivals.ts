@@ -8,6 +8,9 @@ import type { Notice, Page } from "./page.js";
 
 export const PASTE_BOX = "paste-box";
 
+const REPLANNED = "The changes are planned again. If their plans have run, remove them.";
+const LOAD_THE_ZIP = "Kafka does not know the canary pod, so load the exported zip too.";
+
 export const faultNotice = (fault: unknown): Notice => ({ faults: [{ message: messageOf(fault) }], notes: [] });
 
 export async function takeFiles(page: Page, files: readonly File[]): Promise<void> {
@@ -62,7 +65,7 @@ export async function admit(page: Page, added: readonly Input[]): Promise<void> 
 
 async function add(page: Page, older: readonly Input[], added: readonly Input[], keepsAll: boolean): Promise<void> {
   const admission = await page.answers.planner.call("admit", { inputs: older, added, keepsAll });
-  const { inputs, plans, replaced, rejected, notes } = admission;
+  const { inputs, plans, replaced, isNewer, rejected, notes } = admission;
   const hasNew = rejected.length + plans.length < added.length;
   const addedIds = page.answers.planner.get("steps").current?.map(({ made }) => made?.added) ?? [];
   const loaded = hasNew ? withInputs(withAddedIds(page.state, addedIds), inputs) : page.state;
@@ -77,6 +80,11 @@ async function add(page: Page, older: readonly Input[], added: readonly Input[],
     notice.notes.push(`The new input has replaced ${replaced.join("; ")}.`);
     notice.keepAll = () =>
       void add(page, older, added, true).catch((fault) => page.show({ notice: faultNotice(fault) }));
+  }
+  if (isNewer && plans.length === 0 && state.changes.length > 0) {
+    const hasPod = state.changes.some((change) => change.kind === "canary" && change.way !== "leader");
+    notice.notes.push(hasPod ? `${REPLANNED} ${LOAD_THE_ZIP}` : REPLANNED);
+    notice.isReplanned = true;
   }
   // A pasted text that was rejected stays in the box, so that it can be corrected.
   const [{ name, text } = { name: "", text: "" }] = added;

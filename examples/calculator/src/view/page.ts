@@ -31,6 +31,8 @@ export interface Notice {
   notes: string[];
   /** Adds the last inputs again without replacing any. */
   keepAll?: () => void;
+  /** Whether the changes were planned again for newer input, in which they may be done. */
+  isReplanned?: boolean;
 }
 
 export interface Page {

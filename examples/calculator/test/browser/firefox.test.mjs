@@ -85,7 +85,7 @@ test(
     assert.deepEqual(results, {
       page: placeJson(REQUEST),
       worker: placeJson(REQUEST),
-      first: "With this canary pod, a bad build can reach 9.1% of the partitions, instead of 57.1% today.",
+      first: "A bad build on 3 brokers can reach 57.1% of partitions today, and 9.1% with a canary pod.",
       creation: "After 1 of the 12 partitions of new-topic exposed",
       isDrawn: true,
     });

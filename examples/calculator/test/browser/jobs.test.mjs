@@ -29,7 +29,10 @@ const typed = (text) => ["Control+a", { text }, "Enter"];
 
 test("C2: the first screen shows the gain, says what a pod is, and follows its sliders", async (context) => {
   const page = await open(context);
-  assert.match(await headline(page), /a bad build can reach 9.1% of the partitions, instead of 57.1% today/);
+  assert.match(
+    await headline(page),
+    /A bad build on 3 brokers can reach 57.1% of partitions today, and 9.1% with a canary pod/,
+  );
   assert.match(await textOf(page, ".headline p"), /group of Kafka brokers, not a Kubernetes pod/);
   assert.match(
     await textOf(page, "figcaption"),
@@ -40,7 +43,7 @@ test("C2: the first screen shows the gain, says what a pod is, and follows its s
       const before = await textOf(page, ".figures, .slider b");
       await page.getByRole("slider", { name }).press(key);
       await settled(page);
-      assert.match(await headline(page), /can reach [\d.]+% of the partitions, instead of/, `${name}, ${key}`);
+      assert.match(await headline(page), /can reach [\d.]+% of partitions today, and [\d.]+% with/, `${name}, ${key}`);
       assert.notEqual(await textOf(page, ".figures, .slider b"), before, `${name}, ${key}`);
       assert.equal(await page.locator(".risk-list .error").count(), 0);
     }
@@ -217,6 +220,20 @@ test("C5, C6: the paste box keeps the focus, and newer input replaces the older"
   assert.match(await box.inputValue(), /partitions/);
   await drop(page, { "plan.txt": recorded("generate.txt") });
   assert.deepEqual(await titles(page), ["Pasted plan"]);
+});
+
+test("newer input offers to remove the changes, and sizes alone offer a field for the disks", async (context) => {
+  const [topics, brokers, sizes] = ["describe.txt", "list-endpoints.txt", "log-dirs.txt"].map(recorded);
+  const page = await open(context, stateOf(loaded(topics, brokers), [newChange("add")]));
+  await drop(page, { "sizes.txt": sizes });
+  await page.getByLabel("Size of each disk (TB)").waitFor();
+  assert.doesNotMatch(await textOf(page, ".answer"), /planned again/);
+  await fill(page, "Size of each disk (TB)", "2");
+  assert.match(await textOf(page, ".figures"), /Fullest disk .*0%/);
+
+  await drop(page, { "topics.txt": topics });
+  await press(page, "Remove the changes");
+  assert.deepEqual(await titles(page), []);
 });
 
 test("C8: no line has the phrases that newcomers did not understand", async (context) => {

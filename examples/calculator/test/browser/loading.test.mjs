@@ -38,7 +38,7 @@ test("the first answer needs at most 180 KB, and nothing from another host", asy
     return route.fulfill({ response });
   });
   await page.goto(site.address, { waitUntil: "commit" });
-  await page.getByText("can reach 9.1% of the partitions, instead of 57.1%").waitFor();
+  await page.getByText("can reach 57.1% of partitions today, and 9.1% with a canary pod").waitFor();
   await page.locator("podstripe-matrix canvas").nth(1).waitFor();
   await page.getByRole("slider", { name: "Interval" }).press("End");
   await page.getByText("1 of the 20 partitions of orders exposed").waitFor();
@@ -73,7 +73,7 @@ test("the focus stays on a control that is used before the full module arrives",
   await page.goto(site.address);
   await button(page, "Today").press("Enter");
   await button(page, "After 1 change").press("Enter");
-  await page.getByText("can reach 9.1% of the partitions").waitFor();
+  await page.getByText("9.1% with a canary pod").waitFor();
   assert.equal(await textOf(page, ":focus"), "After 1 change");
 });
 

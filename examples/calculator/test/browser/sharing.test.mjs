@@ -73,7 +73,7 @@ test("undo, redo and a reload keep a cluster that is too long for a link", async
   await page.getByText("Add brokers 13, 14, 15, 16, 17, 18").waitFor();
   await settled(page);
   assert.equal(await screenOf(page), last);
-  for (const expected of ["15 brokers instead of 12", "Fine: 328 partitions", "With this canary pod"]) {
+  for (const expected of ["15 brokers instead of 12", "Fine: 328 partitions", "9.1% with a canary pod"]) {
     await button(page, "Undo").click();
     await page.locator(".sentence", { hasText: expected }).waitFor();
   }

@@ -199,6 +199,54 @@ test("a listing that omits topics gets a warning, with or without changes", asyn
   }
 });
 
+test("a listing that omits topics is not called fine", async () => {
+  const whole = stateOf(loaded(TEXT));
+  assert.match((await ask("summary", whole)).headline, /^Fine/);
+  const part = edited(TEXT, ({ topics }) => topics.splice(8));
+  const { brokers, topics, logDirs } = JSON.parse(part);
+  const texts = [brokers, topics, logDirs].map((own) => JSON.stringify(own));
+  const { headline, detail } = await ask("summary", stateOf(loaded(...texts)));
+  assert.equal(headline, "Check the input.");
+  assert.match(detail, /it looks filtered/);
+});
+
+test("an error of any change is the headline, and a change that cannot be made is not fine", async () => {
+  const overfills = newChange("retire", { brokers: [1, 4, 7] });
+  const { headline, detail } = await ask("summary", stateOf(loaded(TEXT), [overfills, newChange("add")]));
+  assert.equal(headline, "Change 1 has errors.");
+  assert.match(detail, /^Error: broker 10 would use/);
+  const crowded = newChange("canary", { brokers: [1, 2, 3, 4, 5, 6, 7, 8, 9], interval: 10 });
+  assert.equal((await ask("summary", stateOf(loaded(TEXT), [crowded]))).headline, "Change 1 has errors.");
+  const stuck = stateOf(loaded(TEXT), [newChange("grow", { topic: "absent" })]);
+  assert.equal((await ask("review", stuck)).isChecked, false);
+});
+
+test("a disk size that is entered gives the same result as one in a snapshot, and never replaces it", async () => {
+  const [{ totalBytes }] = JSON.parse(TEXT).disks;
+  const bare = loaded(edited(TEXT, (stored) => delete stored.disks));
+  const changes = [CANARY, newChange("retire", { brokers: [4] })];
+  const summaryOf = (cluster) => ask("summary", stateOf(cluster, changes));
+  const expected = await summaryOf(loaded(TEXT));
+  assert.notDeepEqual(await summaryOf(bare), expected);
+  assert.deepEqual(await summaryOf({ ...bare, diskBytes: totalBytes }), expected);
+  assert.deepEqual(await summaryOf({ ...loaded(TEXT), diskBytes: 1e9 }), expected);
+  await assert.rejects(summaryOf({ ...bare, diskBytes: 1e9 }), /do not fit.*Correct the disk size/);
+  const { risks } = await ask("review", stateOf({ ...bare, diskBytes: totalBytes }));
+  assert.match(textsOf(risks, "info"), /the size that you entered/);
+
+  const lacks = async (cluster) => (await page.ANSWERS.inventory(stateOf(cluster).cluster)).lacksDiskSize;
+  assert.deepEqual([await lacks(bare), await lacks(loaded(TEXT))], [true, false]);
+});
+
+test("a disk size keeps the cluster's other facts", async () => {
+  const ruled = (await page.chainOf(stateOf(loaded(TEXT), [CANARY]))).end.toJson();
+  const bare = { ...loaded(edited(ruled, (stored) => delete stored.disks)), minIsr: 2 };
+  const stored = async (cluster) => JSON.parse((await page.chainOf(stateOf(cluster))).today.toJson());
+  const { disks, ...others } = await stored({ ...bare, diskBytes: 9e12 });
+  assert.equal(disks.length, 12);
+  assert.deepEqual(others, await stored(bare));
+});
+
 test("a design that is too large, or does not fit its disks, says so", async () => {
   const inventory = (part) =>
     page.ANSWERS.inventory({ kind: "design", design: { ...page.FIRST_DESIGN, ...part }, assumed: null });

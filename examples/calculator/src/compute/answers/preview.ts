@@ -36,7 +36,7 @@ export function preview({ design, pod, members, interval }: PreviewQuestion): Pr
     });
   const today = diagramsOf("today");
   const after = diagramsOf("after");
-  const exposed = { before: exposureOf(today), now: exposureOf(after) };
+  const exposed = { before: exposureOf(today), now: exposureOf(after), newPodSize: members.length };
   const diagrams = [...today.slice(0, 1), ...after.slice(0, 1)];
   return {
     summary: { headline: exposureHeadline(exposed), about: "pod", figures: [exposureFigure(exposed)] },

@@ -21,7 +21,7 @@ export interface Review {
   risks: ListedRisk[];
   /** The errors of all plans, for which the command would refuse them. */
   errors: ListedRisk[];
-  /** Whether the risks are those of a whole audit, so that none means that all is well. */
+  /** Whether the risks are those of a whole audit and of every change, so that none means that all is well. */
   isChecked: boolean;
 }
 
@@ -47,7 +47,8 @@ export async function review(question: SummaryQuestion, report?: Report): Promis
     ...risksOfCluster(shown),
     ...(await risksOfInputs(question.cluster)),
   ];
-  return { risks: tidied(risks), errors, isChecked: auditOf(shown) !== undefined };
+  const isStuck = question.time === "after" && chain.obstacle !== undefined;
+  return { risks: tidied(risks), errors, isChecked: !isStuck && auditOf(shown) !== undefined };
 }
 
 function risksOfPlans(chain: Chain, throttle: number | null): ListedRisk[] {

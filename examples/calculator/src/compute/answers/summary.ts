@@ -4,6 +4,7 @@ import * as data from "podstripe-elements/data";
 import type { Scenario, View } from "../../state/state.js";
 import { brokersNamed, capitalized, count, counted, stopped } from "../../words.js";
 import { chainOf, type Chain, type Report } from "../chain.js";
+import { risksOfInputs } from "../input-risks.js";
 import { auditOf, canariesOf, existing, impactOf, overflowsOf, radiusOf } from "../reports.js";
 import { worded } from "../wording.js";
 
@@ -50,15 +51,20 @@ function ofFailure(cluster: Cluster, { set, racks, pods, overview }: BlastRadius
 const hostedBy = (cluster: Cluster, ids: readonly number[]): Share | undefined =>
   radiusOf(cluster, ids)?.radius?.hosted;
 
-function ofToday(chain: Chain, { cluster, changes }: Scenario): Summary {
+async function ofToday(chain: Chain, { cluster, changes }: Scenario): Promise<Summary> {
   const audit = auditOf(chain.today);
   if (!audit) return { headline: "The topics are still unknown.", detail: "Load them next.", figures: [] };
-  const { headline, figures = [] } = audit.overview;
+  const { headline, figures = [], risks = [] } = audit.overview;
   const exposed = hostedBy(chain.today, canariesOf(chain).today);
   const shown = exposed ? [data.exposureFigure({ now: exposed }), ...figures.slice(0, 3)] : figures;
   // A loaded cluster opens on its health, and a simulated one is always healthy.
   if (exposed && (cluster.kind !== "loaded" || changes.length > 0)) {
     return { headline: data.exposureHeadline({ now: exposed }), about: "pod", figures: shown };
+  }
+  // An audit judges only what it is given, so its "fine" does not hold for an input that seems to be incomplete.
+  const doubt = (await risksOfInputs(cluster)).find(({ kind }) => kind === "warning");
+  if (doubt && !risks.some(({ severity }) => severity !== "info")) {
+    return { headline: "Check the input.", detail: sentence(`warning: ${doubt.text}`), figures: shown };
   }
   return { headline: sentence(headline), detail: healthOf(audit.overview, "availability"), figures: shown };
 }
@@ -78,7 +84,9 @@ function ofChanges(chain: Chain, throttle: number | null): Summary {
   const { today, end, steps, obstacle } = chain;
   const { leader, ...canaries } = canariesOf(chain);
   const now = leader ? undefined : hostedBy(end, canaries.after);
-  const exposed = now && { now, before: hostedBy(today, canaries.today) };
+  const isNewPod = today.rules.length === 0 && canaries.today.length === canaries.after.length;
+  const newPodSize = isNewPod ? canaries.after.length : undefined;
+  const exposed = now && { now, before: hostedBy(today, canaries.today), newPodSize };
   let exposure = data.figureOf("exposure", "no canary", "add one to limit it");
   if (leader) exposure = data.leaderCanaryFigure(leader);
   else if (exposed) exposure = data.exposureFigure(exposed);
@@ -96,6 +104,12 @@ function ofChanges(chain: Chain, throttle: number | null): Summary {
   if (obstacle)
     return { headline: `${next} cannot be made.`, detail: sentence(`reason: ${obstacle.message}`), figures };
 
+  for (const [at, { result }] of steps.entries()) {
+    const error = result?.overview?.risks?.find(({ severity }) => severity === "error");
+    if (error)
+      return { headline: `Change ${at + 1} has errors.`, detail: sentence(`error: ${error.message}`), figures };
+  }
+
   // The headline is about the last change. The exposure stays among the figures.
   if (steps.at(-1)?.change.kind === "canary") {
     if (leader) return { headline: data.leaderCanaryHeadline(leader), about: "leader", figures };
@@ -106,8 +120,7 @@ function ofChanges(chain: Chain, throttle: number | null): Summary {
 
 function lastChangeHeadline({ today, end, steps }: Chain): string {
   const name = `Change ${steps.length}`;
-  const { change, result, moves, placement } = steps.at(-1) ?? {};
-  if (result?.findings?.some(({ severity }) => severity === "error")) return `${name} has errors.`;
+  const { change, moves, placement } = steps.at(-1) ?? {};
   const growth = change?.kind === "rebalance" ? [] : growthOf(today, end);
   if (growth.length > 0) return `Afterwards, the cluster has ${growth.join(", and ")}.`;
   if (moves) return `${name} reassigns ${counted(moves.plan.partitions.length, "partition")}.`;

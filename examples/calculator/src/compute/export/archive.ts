@@ -21,6 +21,8 @@ const ORIGINS: Record<Source["kind"], string> = {
   loaded: "Make the changes in this order. Each expects the result of the one before.",
 };
 
+const BREAKS_RULE = "The rollback of a canary breaks its rule, so add --allow-isolation-violations.";
+
 export async function archive(question: ExportQuestion, report?: Report): Promise<Blob> {
   const { cluster, changes, pace, withBatches } = question;
   const chain = await chainOf(question, report);
@@ -67,7 +69,8 @@ function planInstructions(folders: readonly Folder[], pace: Pace): string[] {
     "== To undo ==",
     "Undo the last change first. In its folder, cancel the run if it is unfinished, then apply the rollback that it wrote:",
     ...indented(undoCommands(pace)),
-    "The rollback of a canary breaks its rule, so add --allow-isolation-violations. With Kafka's tools, run:",
+    ...(folders.some(({ files }) => "pods.json" in files) ? [BREAKS_RULE] : []),
+    "With Kafka's tools, run:",
     ...indented(reassignUndoCommands(pace)),
     "New topics and partitions have no rollback.",
   ];

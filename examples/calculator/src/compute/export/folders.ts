@@ -109,7 +109,8 @@ function addKafkaFiles({ name, files, instructions }: Folder, step: Step, { pace
     files[`${batchName(at)}-rollback.json`] = fileOf(batch.rollback);
   }
   instructions.push(
-    "Or use Kafka's tools. Run each batch once --verify reports the previous one complete, and elect the leaders last:",
+    `Or use Kafka's tools for the batches in ${name}/batches, in order from 1 to ${batches.length}.`,
+    "Run each batch once --verify reports the previous one complete, and elect the leaders last. For the first:",
     ...indented(reassignCommands(`${name}/${batchName(0)}.json`, throttle)),
   );
 }

@@ -125,7 +125,7 @@ function leaderWay(form: Form<"canary">, advice: Advice | undefined): TemplateRe
     isPreferred: advice.prefersLeaderCanary,
     isPressed: isLeader(form),
     lines: [
-      `One broker leads ${leader.led.percent}% of the partitions, and holds ${leader.hosted.percent}%`,
+      `One broker leads ${leader.led.percent}% of the partitions, and has a replica of ${leader.hosted.percent}%`,
       "Nothing to copy",
     ],
     choose: () => form.edit({ way: "leader" }),

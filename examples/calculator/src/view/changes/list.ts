@@ -87,7 +87,9 @@ function status(step: StepView | undefined): unknown {
   if (!made) return html`<p class="status faint">Waits for an earlier change.</p>`;
   if (made.error) return html`<p class="status fault">Error: ${stopped(made.error)}</p>`;
   // The title already says which plan it is, and the list of risks has what needs attention.
-  const outcome = made.headline?.replace(/^(plan to|placement of) [^:]*: |; (needs attention: .*|no warnings)/g, "");
+  const outcome = made.headline
+    ?.replace(/^(plan to|placement of) [^:]*: |; (needs attention: .*|no warnings)/g, "")
+    .replace(/\d+ problems? that causes? .*/, "see the risks");
   return html`<p class="status faint">${capitalized(outcome ?? "no replica moves")}</p>`;
 }
 

@@ -6,7 +6,7 @@ import { withInputs } from "../../state/edits.js";
 import type { Input, Loaded } from "../../state/state.js";
 import { capitalized } from "../../words.js";
 import { PASTE_BOX, takeText } from "../arrivals.js";
-import { countField, filePicker, valueOf } from "../controls/fields.js";
+import { amountField, countField, filePicker, valueOf } from "../controls/fields.js";
 import type { Page } from "../page.js";
 
 const MISSING: Record<Fact, string> = {
@@ -25,8 +25,6 @@ export function inputsForm(page: Page, cluster: Loaded): TemplateResult {
     page.show({}, `#${PASTE_BOX}`);
     void takeText(page, draft);
   };
-  const editMinIsr = (minIsr: number | null): void => page.set({ ...page.state, cluster: { ...cluster, minIsr } });
-  const needsMinIsr = cluster.minIsr !== null || inventory.last?.answer.lacksMinIsr;
   return html`<div class="field">
       <label for=${PASTE_BOX}>Paste a snapshot, or the output of Kafka's tools</label>
       <textarea
@@ -48,11 +46,22 @@ export function inputsForm(page: Page, cluster: Loaded): TemplateResult {
           </ol>`
         : nothing
     }
-    ${
-      needsMinIsr
-        ? countField("min.insync.replicas, where no input shows it", cluster.minIsr, editMinIsr, { empty: "unknown" })
-        : nothing
-    }`;
+    ${assumptions(page, cluster, inventory.last?.answer)}`;
+}
+
+/** Returns the fields for the facts that no input shows. */
+function assumptions(page: Page, cluster: Loaded, inventory: Inventory | undefined): unknown[] {
+  const edit = (part: Partial<Loaded>): void => page.set({ ...page.state, cluster: { ...cluster, ...part } });
+  const minIsrField = (): TemplateResult =>
+    countField("min.insync.replicas, where no input shows it", cluster.minIsr, (minIsr) => edit({ minIsr }), {
+      empty: "unknown",
+    });
+  const diskField = (): TemplateResult =>
+    amountField("Size of each disk (TB)", cluster.diskBytes, 1e12, "unknown", (diskBytes) => edit({ diskBytes }));
+  return [
+    cluster.minIsr !== null || inventory?.lacksMinIsr ? minIsrField() : nothing,
+    cluster.diskBytes !== null || inventory?.lacksDiskSize ? diskField() : nothing,
+  ];
 }
 
 function item(
