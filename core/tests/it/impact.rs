@@ -597,14 +597,14 @@ fn a_topic_without_an_id_has_no_hash_and_still_wakes_its_groups() {
     assert_eq!((code, field.as_str()), (ErrorCode::PartitionIdsNotContiguous, "current"));
     assert_eq!(
         message,
-        "topic foo: partition 1 of 2 is missing; the hash requires all partitions, numbered from 0"
+        "topic foo: partition 1 of 2 is missing, so the listing is cut off or filtered; list all its partitions"
     );
     // Nor may the last ones be missing, as the number of partitions shows.
     asked["current"]["topics"][0]["partitions"][1]["partition"] = json!(1);
     asked["current"]["topics"][0]["partitionCount"] = json!(3);
     let (code, _, message) = refused(&asked);
     assert_eq!(code, ErrorCode::PartitionIdsNotContiguous);
-    assert!(message.starts_with("topic foo: partition 2 of 3 is missing;"), "{message}");
+    assert!(message.starts_with("topic foo: partition 2 of 3 is missing,"), "{message}");
 }
 
 #[test]

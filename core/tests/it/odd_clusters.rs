@@ -229,3 +229,35 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_broker_that_has_not_started_is_not_taken_for_a_shared_rack() {
+    let codes = |replicas: [i32; 3]| {
+        let plan =
+            json!({"version": 1, "partitions": [{"topic": "t", "partition": 0, "replicas": replicas}]});
+        let brokers = brokers(4, &[Some("a"), Some("b"), Some("c")], &[]);
+        let request = json!({"brokers": brokers, "current": topic(&[on(&[1, 2, 3])]), "plan": plan});
+        let findings = call("validate", &request)["findings"].as_array().unwrap().clone();
+        findings.iter().map(|it| it["code"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
+    };
+    assert_eq!(codes([1, 2, 9]), ["UNKNOWN_BROKER"]);
+    assert_eq!(codes([1, 2, 4]), ["RACKS_NARROW"]);
+}
+
+#[test]
+fn an_audit_notes_listings_from_different_times() {
+    let conflicts = |leader: Value, isr: &[i32]| {
+        let current = topic(&[json!({"replicas": [9, 1, 2], "leader": leader, "isr": isr})]);
+        let audit = call("audit", &json!({"brokers": brokers(3, &[Some("a")], &[]), "current": current}));
+        let mut notes = audit["notes"].as_array().unwrap().clone();
+        notes.retain(|note| note["code"] == "INPUTS_CONFLICT");
+        notes
+    };
+    let notes = conflicts(json!(1), &[9, 1, 2]);
+    assert!(
+        notes[0]["message"].as_str().unwrap().starts_with("the topics have replicas in sync on broker 9,")
+    );
+    assert!(conflicts(json!(1), &[1, 2]).is_empty());
+    // The last replica in sync stays in the ISR of an offline partition.
+    assert!(conflicts(Value::Null, &[9]).is_empty());
+}

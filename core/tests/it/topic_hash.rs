@@ -162,8 +162,8 @@ fn holes_in_partition_ids_are_refused() {
         assert_eq!((error.topic(), error.field()), (Some("foo"), Some("current")));
         assert_eq!(error.numbers(), [("partition", missing)]);
         let message = format!(
-            "topic foo: partition {missing} of {count} is missing; the hash requires all partitions, numbered \
-             from 0"
+            "topic foo: partition {missing} of {count} is missing, so the listing is cut off or filtered; list all \
+             its partitions"
         );
         assert_eq!(error.message(), message);
     }

@@ -50,7 +50,7 @@ pub fn check_whole(topic: &TopicState) -> Result<(), Error> {
     Err(Error::new(
         ErrorCode::PartitionIdsNotContiguous,
         format_args!(
-            "partition {next} of {count} is missing; the hash requires all partitions, numbered from 0"
+            "partition {next} of {count} is missing, so the listing is cut off or filtered; list all its partitions"
         ),
     )
     .with_field("current")

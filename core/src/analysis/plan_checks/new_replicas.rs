@@ -30,7 +30,9 @@ pub(super) fn check_new_replicas(
     for row in creation.rows {
         let (mut about, set) = (About { row, findings }, judge.set_for(row.topic, row.partition)?);
         about.misplaced(judge, set, [FindingCode::IsolationBroken; 2]);
-        about.narrow(judge, set);
+        if row.replicas.iter().all(|id| judge.broker(*id).is_some()) {
+            about.narrow(judge, set);
+        }
         troubled.extend(row.replicas.iter().filter(|id| !judge.takes_replicas(**id) || is_podless(**id)));
     }
     let mut warn = |code, applies: &dyn Fn(BrokerId) -> bool, what: &str| {

@@ -79,7 +79,10 @@ pub fn check_plan(
             brokers(&mut about, judge, &before, &mut podless);
             let set = judge.set_for(row.topic, row.partition)?;
             about.misplaced(judge, set, [FindingCode::IsolationBroken; 2]);
-            about.narrow(judge, set);
+            // A broker that has not started yet is an error, and its rack is unknown.
+            if row.replicas.iter().all(|id| judge.broker(*id).is_some() || before.contains(id)) {
+                about.narrow(judge, set);
+            }
         }
         if let Some(Some((topic, now))) = topics.as_ref().map(|topics| located(topics, row)) {
             let min_isr = min_isr(topic, options.min_isr);

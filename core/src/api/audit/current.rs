@@ -58,6 +58,7 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
     pub fn audit(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let mut audit = self.inspect(options)?;
+        audit.notes.extend(self.unlisted_brokers_in_sync());
         self.verify_remedies(&mut audit, options);
         audit.summarize(self.write_rates());
         let brokers = audit.load.iter().map(|it| it.broker).collect();

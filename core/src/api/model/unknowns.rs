@@ -5,8 +5,11 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use super::cluster::ClusterModel;
 use crate::{
     analysis::{Finding, Topics, located, unknowns},
-    error::listed,
-    state::{Coverage, Fact, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal, missing},
+    error::{listed, named},
+    state::{
+        Coverage, Fact, Leader, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal,
+        is_stopped_in_unknown_rack, missing,
+    },
     value::{Note, NoteCode, brief},
 };
 
@@ -50,6 +53,27 @@ impl ClusterModel<'_> {
             _ => BTreeSet::from_iter(ids),
         };
         unknowns::racks(brokers, |broker| ids.contains(&broker.id))
+    }
+
+    /// Returns a note if the list of brokers lacks one that is in the ISR of an online partition. Kafka removes a stopped
+    /// broker from every such ISR, so the two listings are from different times.
+    pub(crate) fn unlisted_brokers_in_sync(&self) -> Option<Note> {
+        let known = ids_where(self.brokers(), |broker| !is_stopped_in_unknown_rack(broker));
+        let mut unlisted = BTreeSet::new();
+        for partition in self.topics()?.topics.iter().flat_map(|topic| &topic.partitions) {
+            if let (Leader::Broker(_), Some(isr)) = (partition.leader, &partition.isr) {
+                unlisted.extend(isr.iter().filter(|id| known.binary_search(id).is_err()));
+            }
+        }
+        if unlisted.is_empty() {
+            return None;
+        }
+        let message = format!(
+            "the topics have replicas in sync on {}, which the list of brokers does not show as running, so those replicas \
+             count as down; read all inputs at the same time",
+            named(&Vec::from_iter(unlisted))
+        );
+        Some(Note::new(NoteCode::InputsConflict, message))
     }
 
     /// Returns whether the topics are all that the cluster has.
