@@ -23,7 +23,7 @@ export function risksInChain(chain: Chain, step: Chain["steps"][number]): Risk[]
   if (change.kind === "canary" && change.exempt) warnings.push(...ofExemptions(chain.end, change.exempt));
   if (change.kind === "grow") warnings.push(KEYS_MOVE);
   if (change.kind === "add") warnings.push(...ofAddition(before, change));
-  if (change.kind === "retire") warnings.push(...ofRetirement(before, chain.end, change));
+  if (change.kind === "retire") warnings.push(...ofRetirement(before, chain.end, change), ...unlistedLogs(step));
   const risks = warnings.map((text): Risk => ({ kind: "warning", text }));
   const followsMoves = chain.steps.slice(0, at).some(({ moves }) => moves);
   if (change.kind === "canary" && step.moves && followsMoves) risks.push({ kind: "info", text: MOVES_TWICE });
@@ -67,6 +67,10 @@ function ofRetirement(before: Cluster, end: Cluster, { brokers }: ChangeOf<"reti
   }
   return warnings;
 }
+
+/** If such logs are not leftovers, their replicas are lost with the brokers. The page folds notes, so these are warnings. */
+const unlistedLogs = ({ result }: Step): string[] =>
+  result?.notes?.filter(({ code }) => code === "LISTING_MAY_BE_PARTIAL").map(({ message }) => message) ?? [];
 
 /** Returns whether the cluster has published other pods or another rule than a step needs. */
 export function publishes(steps: readonly Step[], at: number): boolean {

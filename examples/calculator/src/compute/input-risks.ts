@@ -5,6 +5,7 @@ import type { Source } from "../state/state.js";
 import { cached } from "./cache.js";
 import { todayOf } from "./cluster.js";
 import { mergedOf, textsOf } from "./inputs.js";
+import { auditOf } from "./reports.js";
 
 /** The notes that mean that an input does not count in full. */
 const DOUBTS: readonly NoteCode[] = ["INPUTS_CONFLICT", "RULE_REPLACED", "LINES_SKIPPED"];
@@ -19,6 +20,7 @@ export async function risksOfInputs(source: Source): Promise<Risk[]> {
   const risks = [...omissionsOf(cluster)];
   if (source.diskBytes !== null) risks.push({ kind: "info", text: DISKS_ASSUMED });
   const warn = (text: string): void => void risks.push({ kind: "warning", text });
+  for (const { code, message } of auditOf(cluster)?.notes ?? []) if (code === "INPUTS_CONFLICT") warn(message);
   if (outdated) warn(`the loaded settings are out of date, so the published rule is used: ${outdated}`);
   for (const { code, message } of notes) {
     if (!DOUBTS.includes(code)) risks.push({ kind: "note", text: message });

@@ -26,6 +26,8 @@ export const radiusOf = cached(3, (cluster: Cluster, brokerIds: readonly number[
   brokerIds.length > 0 && cluster.summary.partitions ? cluster.blastRadius(brokerIds, NO_WHAT_IF) : undefined,
 );
 
+export const withFailure = cached(1, (cluster: Cluster, ids: readonly number[]) => cluster.takeDown(ids));
+
 /** Returns undefined if the step moves no existing partition. */
 export const impactOf = cached(1, ({ start, plan, moves }: Step, throttle: number | null): Impact | undefined =>
   plan && moves ? start.impact(plan, { throttle, ...rackOption(start) }) : undefined,

@@ -38,6 +38,10 @@ const PHRASES: readonly (readonly [written: string | RegExp, shown: string])[] =
   ["balanceLeaders with brokerIds", "podstripe balance-leaders --broker-list"],
   [/\bbalanceLeaders\b/g, "podstripe balance-leaders"],
   [/\bchangeReplicationFactor\b/g, "podstripe change-replication-factor"],
+  [
+    /Unable to replicate .* replication factor of (\d+) cannot be reached because only (\d+) broker.* cordoned\./g,
+    "$1 replicas need as many brokers, and only $2 can take them. Add brokers, or choose fewer replicas",
+  ],
   // The exact count follows a rounded size.
   [/(?<=B) \(\d+ bytes\)/g, ""],
   [/, RF (?=\d)/g, " for a replication factor of "],

@@ -5,7 +5,7 @@ import { figureOf } from "podstripe-elements/data";
 import type { Summary } from "../compute/answers/summary.js";
 import { withPinToggled, withView } from "../state/edits.js";
 import { isEmpty, timeOf, type View } from "../state/state.js";
-import { capitalized, counted } from "../words.js";
+import { capitalized, counted, stopped } from "../words.js";
 import { titleOf } from "./changes/titles.js";
 import { segments } from "./controls/fields.js";
 import type { Page } from "./page.js";
@@ -38,7 +38,7 @@ export function answer(page: Page): TemplateResult {
   return html`<section class="answer" aria-label="Result">
     <div class="headline">
       <h2 class="sentence" aria-live="polite">${headline}</h2>
-      <p class="faint" aria-live="polite">${detail} ${errorLink(page)}</p>
+      <p class="faint" aria-live="polite">${detail} ${risksLink(page)}</p>
       ${
         hasCluster
           ? html`<div class="row times">
@@ -65,7 +65,7 @@ function wordsOf(page: Page): { headline: string; detail: unknown } {
     const retry = html`<button class="link" @click=${() => answers.planner.reset()}>Try again</button>`;
     return {
       headline: "There is no result.",
-      detail: html`<span class="fault">${capitalized(fault)}.</span> ${retry}`,
+      detail: html`<span class="fault">${stopped(capitalized(fault))}</span> ${retry}`,
     };
   }
   const summary = answers.summary?.answer;
@@ -73,13 +73,17 @@ function wordsOf(page: Page): { headline: string; detail: unknown } {
   return { headline: summary.headline, detail: summary.about ? EXPLANATIONS[summary.about] : summary.detail };
 }
 
-/** A plan with errors must not look fine, wherever the risks are on the screen. */
-function errorLink(page: Page): unknown {
+/** A plan with errors or warnings must not look fine, wherever the risks are on the screen. */
+function risksLink(page: Page): unknown {
   const { answers, state } = page;
-  const errors = answers.planner.get("review").current?.errors.length;
-  if (!errors || timeOf(state) === "today") return nothing;
+  const { errors = [], urgent = [] } = answers.planner.get("review").current ?? {};
+  if (timeOf(state) === "today") return nothing;
   const show = (): void => page.set(withView(state, { failed: [] }), "#risks");
-  return html`<button class="link fault" @click=${show}>The plans have ${counted(errors, "error")}.</button>`;
+  if (errors.length > 0)
+    return html`<button class="link fault" @click=${show}>The plans have ${counted(errors.length, "error")}.</button>`;
+  // The sentence before the link quotes the first risk, unless it explains the canary.
+  if (urgent.length <= (answers.summary?.answer.about ? 0 : 1)) return nothing;
+  return html`<button class="link" @click=${show}>See ${counted(urgent.length, "risk")}.</button>`;
 }
 
 function figures(all: readonly OverviewFigure[], time: View["time"], isStale: boolean): unknown {
@@ -140,7 +144,7 @@ function notice(page: Page): unknown {
       ${notes.map((note) => html`<p>${note}</p>`)}
     </div>
     ${keepAll ? html`<button class="button" @click=${leave(keepAll)}>Keep both</button>` : nothing}
-    ${isReplanned ? html`<button class="button" @click=${leave(removeChanges)}>Remove the changes</button>` : nothing}
+    ${isReplanned ? html`<button class="button" @click=${leave(removeChanges)}>Remove all changes</button>` : nothing}
     <button class="button" @click=${leave(() => {})}>Dismiss</button>
   </div>`;
 }

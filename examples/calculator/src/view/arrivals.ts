@@ -8,7 +8,7 @@ import type { Notice, Page } from "./page.js";
 
 export const PASTE_BOX = "paste-box";
 
-const REPLANNED = "The changes are planned again. If their plans have run, remove them.";
+const REPLANNED = "The changes are planned again. Remove each one whose plan has run.";
 const LOAD_THE_ZIP = "Kafka does not know the canary pod, so load the exported zip too.";
 
 export const faultNotice = (fault: unknown): Notice => ({ faults: [{ message: messageOf(fault) }], notes: [] });

@@ -27,15 +27,15 @@ function riskList(all: readonly ListedRisk[]): TemplateResult {
 
 export function risks(page: Page): TemplateResult {
   const { last, current, fault } = page.answers.planner.get("review");
-  const all = fault === undefined ? last?.answer.risks : undefined;
+  const all = last?.answer.risks;
   const remarks = all?.filter(isFolded) ?? [];
   const listed = all?.filter((risk, at) => !isFolded(risk, at)) ?? [];
   const failure = last?.question.failed.length ? ", during the failure" : "";
   const isFine = all && last?.answer.isChecked && !listed.some(({ kind }) => kind === "error" || kind === "warning");
   return html`<section class="card" aria-labelledby="risks">
     <h2 id="risks" tabindex="-1">Risks <span class="when">${timeLabel(page, last?.question.time)}${failure}</span></h2>
-    <div class=${current ? "" : "stale"}>
-      ${all ? nothing : html`<p>${fault === undefined ? "Checking…" : `Not checked: ${fault}.`}</p>`}
+    <div class=${current || !last ? "" : "stale"}>
+      ${all ? nothing : html`<p>${fault === undefined ? "Checking…" : `Not checked: ${stopped(fault)}`}</p>`}
       ${isFine ? html`<p class="fine"><span class="sign" aria-hidden="true">✓</span> No warnings or errors.</p>` : nothing}
       ${listed.length > 0 ? riskList(listed) : nothing}
       ${

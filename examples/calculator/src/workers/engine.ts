@@ -15,7 +15,7 @@ type Question<Own extends Functions, Name extends keyof Own> = Parameters<Own[Na
 type Answer<Own extends Functions, Name extends keyof Own> = Awaited<ReturnType<Own[Name]>>;
 
 export interface Slot<Q, A> {
-  /** The last answer, with its question. It stays while a newer one is pending or has failed, so that nothing jumps. */
+  /** The last answer, with its question. It stays while a newer one is pending, so that nothing jumps. */
   last?: { question: Q; answer: A };
   /** The answer to the question on screen. Only this may be exported. */
   current?: A;
@@ -27,6 +27,11 @@ interface Entry extends Slot<unknown, unknown> {
   question: unknown;
   key: string;
   isPending: boolean;
+}
+
+/** Also drops the last answer, which would pass for the answer to this question. */
+function fail(entry: Entry, fault: string): void {
+  Object.assign(entry, { isPending: false, fault, last: undefined });
 }
 
 export class Engine<Own extends Functions> {
@@ -87,8 +92,7 @@ export class Engine<Own extends Functions> {
 
   /** Stops the worker. Its questions stay unanswered until they change, or until `reset`. */
   cancel(): void {
-    for (const entry of this.entries.values())
-      if (entry.isPending) Object.assign(entry, { isPending: false, fault: CANCELLED });
+    for (const entry of this.entries.values()) if (entry.isPending) fail(entry, CANCELLED);
     this.controller.abort();
     this.controller = new AbortController();
   }
@@ -127,7 +131,7 @@ export class Engine<Own extends Functions> {
       const question = entry.question as Question<Own, typeof name>;
       const [outcome] = await Promise.allSettled([this.call(name, question)]);
       entry.isPending = false;
-      if (outcome.status === "rejected") entry.fault = (outcome.reason as Error).message;
+      if (outcome.status === "rejected") fail(entry, (outcome.reason as Error).message);
       else this.keep(name, entry, outcome.value);
       this.changed();
     }

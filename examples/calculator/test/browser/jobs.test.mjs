@@ -232,8 +232,20 @@ test("newer input offers to remove the changes, and sizes alone offer a field fo
   assert.match(await textOf(page, ".figures"), /Fullest disk .*0%/);
 
   await drop(page, { "topics.txt": topics });
-  await press(page, "Remove the changes");
+  await press(page, "Remove all changes");
   assert.deepEqual(await titles(page), []);
+});
+
+test("input without a result shows its cause in place of the earlier figures", async (context) => {
+  const page = await open(context);
+  await press(page, "Design");
+  await fill(page, "Disk (TB)", "4000");
+  assert.match(await textOf(page, ".cluster"), /Enter at most 500, and check the unit/);
+  await fill(page, "Disk (TB)", "4");
+  await fill(page, "Brokers", "2");
+  assert.match(await textOf(page, ".headline"), /3 replicas need as many brokers, and only 2 can take them/);
+  assert.equal(await page.locator(".figures, .canvas > *, .changes .status").count(), 0);
+  assert.doesNotMatch(await textOf(page, "main"), /to copy|cordoned/);
 });
 
 test("C8: no line has the phrases that newcomers did not understand", async (context) => {

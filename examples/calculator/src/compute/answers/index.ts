@@ -6,9 +6,9 @@ import { redacted } from "../redaction.js";
 import { advice } from "./advice.js";
 import { details } from "./details.js";
 import { picture, topicNames } from "./picture.js";
-import { review } from "./review.js";
+import { review, type ResultQuestion } from "./review.js";
 import { steps } from "./steps.js";
-import { summary, type SummaryQuestion } from "./summary.js";
+import { summary } from "./summary.js";
 
 export const ANSWERS = {
   inventory,
@@ -16,7 +16,7 @@ export const ANSWERS = {
   picture,
   summary,
   review,
-  pinned: async (question: SummaryQuestion) => ({ ...(await summary(question)), steps: await steps(question) }),
+  pinned: async (question: ResultQuestion) => ({ ...(await summary(question)), steps: await steps(question) }),
   advice,
   topicNames,
   details,

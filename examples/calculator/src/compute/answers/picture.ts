@@ -3,9 +3,8 @@ import { blastRadius, type Broker, type Cluster, type LeaderCanary, type TopicSt
 import { betweenAudits, columnsOfRows } from "podstripe-elements/data";
 import type { PlanResult } from "podstripe-elements/plan";
 import type { Scenario, View } from "../../state/state.js";
-import { cached } from "../cache.js";
 import { chainOf, type Chain, type Report } from "../chain.js";
-import { NO_WHAT_IF, auditOf, canariesOf, existing, overflowsOf } from "../reports.js";
+import { NO_WHAT_IF, auditOf, canariesOf, existing, overflowsOf, withFailure } from "../reports.js";
 import { hostedColumns, type Diagram } from "./diagram.js";
 
 export type PictureQuestion = Scenario & View;
@@ -33,8 +32,6 @@ export async function picture(question: PictureQuestion, report?: Report): Promi
 export async function topicNames(scenario: Scenario): Promise<string[]> {
   return (await chainOf(scenario)).end.topics?.map(({ name }) => name) ?? [];
 }
-
-const withFailure = cached(1, (cluster: Cluster, ids: readonly number[]) => cluster.takeDown(ids));
 
 function loadOf(chain: Chain, shown: Cluster, { failed }: View): PlanResult {
   const { today } = chain;

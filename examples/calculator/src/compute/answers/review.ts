@@ -1,15 +1,20 @@
 // The risks of the cluster and its changes, and the errors that an export needs consent for.
 import type { Cluster } from "podstripe";
-import { byImportance, risksOf, type Risk } from "podstripe-elements/data";
+import { RISK_KINDS, byImportance, risksOf, type Risk } from "podstripe-elements/data";
 import type { PlanResult } from "podstripe-elements/plan";
+import type { Scenario, View } from "../../state/state.js";
+import { firstOf } from "../../words.js";
 import { cached } from "../cache.js";
 import { chainOf, type Chain, type Report } from "../chain.js";
 import { risksInChain } from "../chain-risks.js";
 import { risksOfInputs } from "../input-risks.js";
-import { auditOf, existing, impactOf, radiusOf } from "../reports.js";
+import { auditOf, existing, impactOf, radiusOf, withFailure } from "../reports.js";
 import { ignoresRacks, rackOption, type Step } from "../steps/step.js";
 import { worded } from "../wording.js";
-import type { SummaryQuestion } from "./summary.js";
+
+export interface ResultQuestion extends Scenario, Pick<View, "time" | "failed"> {
+  throttle: number | null;
+}
 
 export interface ListedRisk extends Risk {
   /** The number of the change that causes it. Absent if it is about the cluster. */
@@ -21,6 +26,8 @@ export interface Review {
   risks: ListedRisk[];
   /** The errors of all plans, for which the command would refuse them. */
   errors: ListedRisk[];
+  /** The warnings and errors that must be read first: doubts about the input, and then what the changes cause. */
+  urgent: ListedRisk[];
   /** Whether the risks are those of a whole audit and of every change, so that none means that all is well. */
   isChecked: boolean;
 }
@@ -28,7 +35,7 @@ export interface Review {
 const RACKS_UNKNOWN =
   "broker racks are unknown, so the replicas of a partition may share a rack; load the list of brokers";
 
-export async function review(question: SummaryQuestion, report?: Report): Promise<Review> {
+export async function review(question: ResultQuestion, report?: Report): Promise<Review> {
   const chain = await chainOf(question, report);
   const planned = risksOfPlans(chain, question.throttle);
   const errors = planned.filter(({ kind }) => kind === "error");
@@ -39,16 +46,41 @@ export async function review(question: SummaryQuestion, report?: Report): Promis
       ({ label, severity }) => !severity && ["indirectly", "groups"].includes(label),
     );
     const infos = effects.map(({ text }): Risk => ({ kind: "info", text }));
-    return { risks: tidied([...risksIn(failure), ...infos]), errors, isChecked: false };
+    const stopped = stoppedPartitions(withFailure(shown, existing(shown, question.failed)));
+    return { risks: tidied([...risksIn(failure), ...stopped, ...infos]), errors, urgent: [], isChecked: false };
   }
 
-  const risks = [
-    ...(question.time === "after" ? [...planned, ...outagesBefore(chain)] : []),
-    ...risksOfCluster(shown),
-    ...(await risksOfInputs(question.cluster)),
-  ];
+  const ofInputs = await risksOfInputs(question.cluster);
+  const ofChanges = question.time === "after" ? [...planned, ...outagesBefore(chain)] : [];
+  const ofCluster = risksOfCluster(shown);
+  const known = new Set(risksOfCluster(chain.today).map(({ text }) => text));
+  // An error of the cluster is urgent, even if no change has caused it.
+  const fresh = ofCluster.filter(({ kind, text }) => kind === "error" || !known.has(text));
+  const urgent = tidied([...ofInputs, ...ofChanges, ...fresh].filter(isSerious));
   const isStuck = question.time === "after" && chain.obstacle !== undefined;
-  return { risks: tidied(risks), errors, isChecked: !isStuck && auditOf(shown) !== undefined };
+  return {
+    risks: tidied([...ofInputs.filter(isSerious), ...ofChanges, ...ofCluster, ...ofInputs]),
+    errors,
+    urgent,
+    isChecked: !isStuck && auditOf(shown) !== undefined,
+  };
+}
+
+export const isSerious = ({ kind }: Risk): boolean => kind === "error" || kind === "warning";
+
+/** Returns a risk such as "Warning in change 2: …", without its advice. */
+export const riskLine = ({ kind, change, text }: ListedRisk): string =>
+  `${RISK_KINDS[kind].word}${change ? ` in change ${change}` : ""}: ${text}`;
+
+const STOPPED = { OFFLINE_PARTITION: "offline", UNDER_MIN_ISR: "rejecting writes with acks=all" };
+
+/** Names the partitions of a cluster that are offline, or cannot be written to. */
+function stoppedPartitions(cluster: Cluster): Risk[] {
+  const findings = auditOf(cluster)?.findings ?? [];
+  return Object.entries(STOPPED).flatMap(([code, state]): Risk[] => {
+    const names = findings.filter((own) => own.code === code).map(({ topic, partition }) => `${topic}-${partition}`);
+    return names.length > 0 ? [{ kind: "warning", text: `${state}: ${firstOf(names, 10)}` }] : [];
+  });
 }
 
 function risksOfPlans(chain: Chain, throttle: number | null): ListedRisk[] {
@@ -111,7 +143,7 @@ function tidied(risks: readonly ListedRisk[]): ListedRisk[] {
   const listed: ListedRisk[] = [];
   for (const risk of risks.toSorted(byImportance)) {
     const text = worded(risk.text);
-    const isOwn = risk.change !== undefined && (risk.kind === "error" || risk.kind === "warning");
+    const isOwn = risk.change !== undefined && isSerious(risk);
     const isListed = listed.some((other) => other.text === text && (!isOwn || other.change === risk.change));
     if (!isListed) listed.push({ ...risk, text, advice: risk.advice && worded(risk.advice) });
   }

@@ -1,16 +1,14 @@
 // The headline and the four figures.
-import type { BlastRadius, Cluster, Overview, OverviewFigure, Share } from "podstripe";
+import type { BlastRadius, Broker, Cluster, Overview, OverviewFigure, Share } from "podstripe";
 import * as data from "podstripe-elements/data";
-import type { Scenario, View } from "../../state/state.js";
+import { zonesOf } from "../../state/design.js";
+import type { Scenario } from "../../state/state.js";
 import { brokersNamed, capitalized, count, counted, stopped } from "../../words.js";
 import { chainOf, type Chain, type Report } from "../chain.js";
 import { risksOfInputs } from "../input-risks.js";
 import { auditOf, canariesOf, existing, impactOf, overflowsOf, radiusOf } from "../reports.js";
 import { worded } from "../wording.js";
-
-export interface SummaryQuestion extends Scenario, Pick<View, "time" | "failed"> {
-  throttle: number | null;
-}
+import { isSerious, review, riskLine, type ResultQuestion } from "./review.js";
 
 export interface Summary {
   headline: string;
@@ -21,13 +19,13 @@ export interface Summary {
   figures: OverviewFigure[];
 }
 
-export async function summary(question: SummaryQuestion, report?: Report): Promise<Summary> {
+export async function summary(question: ResultQuestion, report?: Report): Promise<Summary> {
   const chain = await chainOf(question, report);
   const shown = question.time === "after" ? chain.end : chain.today;
   const failure = radiusOf(shown, existing(shown, question.failed));
   if (failure) return ofFailure(shown, failure);
   if (question.time === "today") return ofToday(chain, question);
-  return ofChanges(chain, question.throttle);
+  return ofChanges(chain, question);
 }
 
 function ofFailure(cluster: Cluster, { set, racks, pods, overview }: BlastRadius): Summary {
@@ -61,10 +59,12 @@ async function ofToday(chain: Chain, { cluster, changes }: Scenario): Promise<Su
   if (exposed && (cluster.kind !== "loaded" || changes.length > 0)) {
     return { headline: data.exposureHeadline({ now: exposed }), about: "pod", figures: shown };
   }
-  // An audit judges only what it is given, so its "fine" does not hold for an input that seems to be incomplete.
-  const doubt = (await risksOfInputs(cluster)).find(({ kind }) => kind === "warning");
-  if (doubt && !risks.some(({ severity }) => severity !== "info")) {
-    return { headline: "Check the input.", detail: sentence(`warning: ${doubt.text}`), figures: shown };
+  // An audit judges only what it is given, so neither its "fine" nor its findings hold for a doubtful input.
+  const doubt = (await risksOfInputs(cluster)).find(isSerious);
+  if (doubt) {
+    const hasFindings = risks.some(({ severity }) => severity !== "info");
+    const found = hasFindings ? ` ${sentence(headline)}` : "";
+    return { headline: `Check the input.${found}`, detail: sentence(riskLine(doubt)), figures: shown };
   }
   return { headline: sentence(headline), detail: healthOf(audit.overview, "availability"), figures: shown };
 }
@@ -80,7 +80,8 @@ function healthOf({ risks = [], lines }: Overview, usual: string): string | unde
 
 const sentence = (text: string): string => stopped(capitalized(worded(text)));
 
-function ofChanges(chain: Chain, throttle: number | null): Summary {
+async function ofChanges(chain: Chain, question: ResultQuestion): Promise<Summary> {
+  const { throttle } = question;
   const { today, end, steps, obstacle } = chain;
   const { leader, ...canaries } = canariesOf(chain);
   const now = leader ? undefined : hostedBy(end, canaries.after);
@@ -115,27 +116,41 @@ function ofChanges(chain: Chain, throttle: number | null): Summary {
     if (leader) return { headline: data.leaderCanaryHeadline(leader), about: "leader", figures };
     if (exposed) return { headline: data.exposureHeadline(exposed), about: "pod", figures };
   }
-  return { headline: lastChangeHeadline(chain), detail: audit && healthOf(audit.overview, "rack failure"), figures };
+  const headline = lastChangeHeadline(chain);
+  const { urgent, risks } = await review(question);
+  const [first] = urgent;
+  if (first) return { headline, detail: sentence(riskLine(first)), figures };
+  const old = risks.find(isSerious);
+  if (old) return { headline, detail: sentence(`a warning remains from today: ${old.text}`), figures };
+  return { headline, detail: audit && healthOf(audit.overview, "rack failure"), figures };
 }
 
 function lastChangeHeadline({ today, end, steps }: Chain): string {
-  const name = `Change ${steps.length}`;
   const { change, moves, placement } = steps.at(-1) ?? {};
   const growth = change?.kind === "rebalance" ? [] : growthOf(today, end);
   if (growth.length > 0) return `Afterwards, the cluster has ${growth.join(", and ")}.`;
-  if (moves) return `${name} reassigns ${counted(moves.plan.partitions.length, "partition")}.`;
-  return placement?.overview ? sentence(placement.overview.headline) : `${name} moves no replica.`;
+  if (!moves && placement?.overview) return sentence(placement.overview.headline);
+  // If the last change moves nothing, the figures still show the cost of an earlier one.
+  const at = steps.findLastIndex((step) => step.moves);
+  const moved = steps[at]?.moves?.plan.partitions.length;
+  if (moved === undefined) return `Change ${steps.length} moves no replica.`;
+  return `Change ${at + 1} reassigns ${counted(moved, "partition")}.`;
 }
 
 /** Returns a phrase such as "15 brokers instead of 12" for each size that differs. Retiring brokers do not count. */
 function growthOf(today: Cluster, end: Cluster): string[] {
-  const inService = ({ brokers, summary: { doubtful = [] } }: Cluster): number =>
-    brokers.length - doubtful.filter(({ reasons }) => reasons.includes("retiring")).length;
+  const [earlier, later] = [inService(today), inService(end)];
   const sizes = [
-    { noun: "broker", before: inService(today), after: inService(end) },
+    { noun: "broker", before: earlier.length, after: later.length },
+    { noun: "rack", before: zonesOf(earlier), after: zonesOf(later) },
     { noun: "partition", before: today.summary.partitions, after: end.summary.partitions },
   ];
   return sizes.flatMap(({ noun, before, after }) =>
     before === null || after === null || before === after ? [] : `${counted(after, noun)} instead of ${count(before)}`,
   );
+}
+
+function inService({ brokers, summary: { doubtful = [] } }: Cluster): Broker[] {
+  const retiring = doubtful.filter(({ reasons }) => reasons.includes("retiring")).map(({ broker }) => broker);
+  return brokers.filter(({ id }) => !retiring.includes(id));
 }

@@ -1,9 +1,8 @@
 // The export: one zip with a folder for each change, and a README with the commands in order.
 import { strToU8, zipSync } from "fflate";
 import type { OverviewFigure } from "podstripe";
-import { RISK_KINDS } from "podstripe-elements/data";
 import type { Pace, Scenario, Source } from "../../state/state.js";
-import { review, type ListedRisk } from "../answers/review.js";
+import { review, riskLine } from "../answers/review.js";
 import { summary } from "../answers/summary.js";
 import { chainOf, type Report } from "../chain.js";
 import { PUBLISH, reassignUndoCommands, undoCommands } from "./commands.js";
@@ -49,9 +48,6 @@ export async function archive(question: ExportQuestion, report?: Report): Promis
 
 const figureLine = ({ label, value, before, detail }: OverviewFigure): string =>
   `${label}: ${before ? `${before} today, and then ` : ""}${value ?? "unknown"} (${detail})`;
-
-const riskLine = ({ kind, change, text }: ListedRisk): string =>
-  `${RISK_KINDS[kind].word}${change ? ` in change ${change}` : ""}: ${text}`;
 
 function planInstructions(folders: readonly Folder[], pace: Pace): string[] {
   const general = [

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { StepView } from "../../compute/answers/steps.js";
 import { BYTES_ONLY, INTERNAL_TOPICS, PARTIAL } from "../../compute/wording.js";
 import { MOST_BROKERS } from "../../state/design.js";
-import { amountField, checkbox, countField, filePicker, idsField, select, textField } from "../controls/fields.js";
+import { checkbox, countField, diskField, filePicker, idsField, select, textField } from "../controls/fields.js";
 import { newIdsOf } from "../controls/parsing.js";
 import type { Form } from "./form.js";
 
@@ -28,7 +28,7 @@ export function addForm({ change, step, edit }: Form<"add">): TemplateResult {
   return html`<div class="fields">
       ${countField("Number of brokers", change.count, (count) => edit({ count, brokers: null }), { max: MOST_BROKERS })}
       ${textField("Their ids", change.brokers?.join(", ") ?? "", acceptIds, { placeholder: "the next free" })}
-      ${amountField("Disk size (TB)", change.diskBytes, 1e12, "like the others", (diskBytes) => edit({ diskBytes }))}
+      ${diskField("Disk size (TB)", change.diskBytes, "like the others", (diskBytes) => edit({ diskBytes }))}
       ${textField("Rack or zone", change.rack, (rack) => edit({ rack: rack.trim() }), { placeholder: "spread evenly", suggestions: "rack-names" })}
       ${pods.size > 1 ? select("Pod", pods, change.pod, (pod) => edit({ pod })) : nothing}
     </div>

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { MOST_BROKERS, MOST_ZONES, brokersIn, zonesOf, type Design, type TopicGroup } from "../../state/design.js";
 import { withDesign } from "../../state/edits.js";
-import { amountField, countField } from "../controls/fields.js";
+import { amountField, countField, diskField } from "../controls/fields.js";
 import type { Page } from "../page.js";
 
 export function designForm(page: Page, design: Design): TemplateResult {
@@ -20,7 +20,7 @@ export function designForm(page: Page, design: Design): TemplateResult {
   return html`<div class="fields three">
       ${countField("Brokers", brokers.length, (count) => resize(count, Math.min(zones, MOST_ZONES)), { max: MOST_BROKERS })}
       ${countField("Zones (racks)", zones, (count) => resize(brokers.length, count), { min: 0, max: MOST_ZONES })}
-      ${amountField("Disk (TB)", design.diskBytes, 1e12, "unknown", (diskBytes) => edit({ diskBytes }))}
+      ${diskField("Disk (TB)", design.diskBytes, "unknown", (diskBytes) => edit({ diskBytes }))}
     </div>
     ${rule ? html`<p>Its topics are placed under a rule: 1 in ${rule.interval} partitions is in pod ${rule.pod}.</p>` : nothing}
     ${topics.map((group, at) => groupFields(page, design, group, at, edit))}

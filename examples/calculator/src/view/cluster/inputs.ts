@@ -6,7 +6,7 @@ import { withInputs } from "../../state/edits.js";
 import type { Input, Loaded } from "../../state/state.js";
 import { capitalized } from "../../words.js";
 import { PASTE_BOX, takeText } from "../arrivals.js";
-import { amountField, countField, filePicker, valueOf } from "../controls/fields.js";
+import { countField, diskField, filePicker, valueOf } from "../controls/fields.js";
 import type { Page } from "../page.js";
 
 const MISSING: Record<Fact, string> = {
@@ -56,11 +56,11 @@ function assumptions(page: Page, cluster: Loaded, inventory: Inventory | undefin
     countField("min.insync.replicas, where no input shows it", cluster.minIsr, (minIsr) => edit({ minIsr }), {
       empty: "unknown",
     });
-  const diskField = (): TemplateResult =>
-    amountField("Size of each disk (TB)", cluster.diskBytes, 1e12, "unknown", (diskBytes) => edit({ diskBytes }));
+  const sizeField = (): TemplateResult =>
+    diskField("Size of each disk (TB)", cluster.diskBytes, "unknown", (diskBytes) => edit({ diskBytes }));
   return [
     cluster.minIsr !== null || inventory?.lacksMinIsr ? minIsrField() : nothing,
-    cluster.diskBytes !== null || inventory?.lacksDiskSize ? diskField() : nothing,
+    cluster.diskBytes !== null || inventory?.lacksDiskSize ? sizeField() : nothing,
   ];
 }
 

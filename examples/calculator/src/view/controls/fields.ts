@@ -61,11 +61,22 @@ export const amountField = (
   unit: number,
   empty: string,
   edit: (bytes: number | null) => void,
+  max?: number,
 ): TemplateResult =>
-  textField(label, bytes === null ? "" : String(bytes / unit), (text) => edit(amountOf(text, unit)), {
+  textField(label, bytes === null ? "" : String(bytes / unit), (text) => edit(amountOf(text, unit, max)), {
     kind: "decimal",
     placeholder: empty,
   });
+
+/** A larger size was most likely meant in GB. */
+const MOST_TERABYTES = 500;
+
+export const diskField = (
+  label: string,
+  bytes: number | null,
+  empty: string,
+  edit: (bytes: number | null) => void,
+): TemplateResult => amountField(label, bytes, 1e12, empty, edit, MOST_TERABYTES);
 
 export const idsField = (
   label: string,

@@ -13,9 +13,10 @@ export function countOf(text: string, min: number, max: number): number {
 }
 
 /** Returns a positive decimal number of `unit`s in bytes, or null for an empty text. */
-export function amountOf(text: string, unit: number): number | null {
+export function amountOf(text: string, unit: number, max = Infinity): number | null {
   if (text.trim() === "") return null;
   if (!/^(\d+\.?\d*|\.\d+)$/.test(text.trim())) throw new Error("Enter a number, such as 1.5, or leave it empty.");
+  if (Number(text) > max) throw new Error(`Enter at most ${count(max)}, and check the unit.`);
   const bytes = Math.round(Number(text) * unit);
   if (bytes === 0) throw new Error("Enter more than 0, or leave it empty.");
   if (!Number.isSafeInteger(bytes)) throw new Error("This number is too large.");
