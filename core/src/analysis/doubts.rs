@@ -1,15 +1,13 @@
 //! Why a broker should get no replica or no leadership. The planners, `balance`, `recommend`, `enforce` and the
 //! reports all ask [`Doubts`].
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, vec::Vec};
 use serde::Serialize;
 
 use crate::{
     analysis::{BrokerIndex, Judge, Ledger},
     cluster::BrokerId,
+    sorted_map::SortedMap,
     state::{ClusterState, Leader, Sizes},
 };
 
@@ -76,7 +74,7 @@ pub struct DoubtfulBroker {
 
 /// The doubts about each registered broker that has any.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Doubts(BTreeMap<BrokerId, Vec<Doubt>>);
+pub(crate) struct Doubts(SortedMap<BrokerId, Vec<Doubt>>);
 
 impl Doubts {
     /// `out_of_sync` is the result of [`never_in_sync`].
@@ -87,10 +85,11 @@ impl Doubts {
         ledger: &Ledger,
     ) -> Self {
         let (marks, failed) = (judge.marks(), without_directory(sizes));
-        let mut all = BTreeMap::<_, Vec<_>>::new();
+        let mut all = Vec::new();
         for broker in judge.cluster().brokers() {
             let id = broker.id;
             let room = ledger.room_on_every_volume(id, ledger.preferred_percent());
+            let mut doubts = Vec::new();
             for (doubt, applies) in [
                 (Doubt::Fenced, broker.fenced),
                 (Doubt::ShuttingDown, broker.in_controlled_shutdown),
@@ -106,11 +105,14 @@ impl Doubts {
                 (Doubt::Full, room.is_some_and(|room| room < 0)),
             ] {
                 if applies {
-                    all.entry(id).or_default().push(doubt);
+                    doubts.push(doubt);
                 }
             }
+            if !doubts.is_empty() {
+                all.push((id, doubts));
+            }
         }
-        Self(all)
+        Self(all.into())
     }
 
     /// Returns the doubts about a broker, the worst first.

@@ -1,6 +1,6 @@
 //! Brokers by what they have in common, a pod or a rack; and what to say of a name that none of them has.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec, vec::Vec};
 
 use crate::{
     cluster::{Broker, BrokerId},
@@ -37,24 +37,17 @@ pub(crate) fn brokers_by_rack(brokers: &[Broker]) -> Vec<NamedBrokers<'_>> {
 
 /// Takes a function pointer, so that the WebAssembly modules have one copy.
 fn by_name(brokers: &[Broker], name: fn(&Broker) -> Option<&str>) -> Vec<NamedBrokers<'_>> {
-    let mut named: BTreeMap<&str, Vec<&Broker>> = BTreeMap::new();
-    let mut nameless = Vec::new();
-    for broker in brokers {
-        match name(broker) {
-            Some(name) => named.entry(name).or_default().push(broker),
-            None => nameless.push(broker),
-        }
-    }
-    if named.is_empty() {
+    if brokers.iter().all(|broker| name(broker).is_none()) {
         return Vec::new();
     }
-    let mut groups: Vec<_> =
-        named.into_iter().map(|(name, brokers)| NamedBrokers { name: Some(name), brokers }).collect();
-    if !nameless.is_empty() {
-        groups.push(NamedBrokers { name: None, brokers: nameless });
-    }
-    for group in &mut groups {
-        group.brokers.order_by_key(|broker| broker.id);
+    let mut sorted: Vec<&Broker> = brokers.iter().collect();
+    sorted.order_by_key(|broker| (name(broker).is_none(), name(broker), broker.id));
+    let mut groups: Vec<NamedBrokers<'_>> = Vec::new();
+    for broker in sorted {
+        match groups.last_mut() {
+            Some(group) if group.name == name(broker) => group.brokers.push(broker),
+            _ => groups.push(NamedBrokers { name: name(broker), brokers: vec![broker] }),
+        }
     }
     groups
 }

@@ -1,6 +1,6 @@
 //! How many replicas must be in sync for a write to be taken (`min.insync.replicas`).
 
-use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
 
 use crate::state::{ClusterState, TopicState};
 
@@ -29,19 +29,25 @@ pub(crate) fn default_min_isr(current: Option<&ClusterState>, given: Option<u32>
     counts.most_common()
 }
 
-/// The number of topics that have each value, without the internal ones.
+/// The number of topics that have each value, without the internal ones. It is sorted by value.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct MinIsrCounts(BTreeMap<Option<u32>, i32>);
+pub(crate) struct MinIsrCounts(Vec<(Option<u32>, i32)>);
 
 impl MinIsrCounts {
     /// Counts a topic. A `sign` of -1 removes it.
     pub(crate) fn add(&mut self, topic: &TopicState, sign: i32) {
-        if !topic.name.starts_with("__") {
-            *self.0.entry(known_min_isr(topic, None)).or_default() += sign;
+        if topic.name.starts_with("__") {
+            return;
+        }
+        let value = known_min_isr(topic, None);
+        let at = self.0.partition_point(|(other, _)| *other < value);
+        match self.0.get_mut(at) {
+            Some((other, count)) if *other == value => *count += sign,
+            _ => self.0.insert(at, (value, sign)),
         }
     }
 
     pub(crate) fn most_common(&self) -> Option<u32> {
-        *self.0.iter().filter(|(_, count)| **count > 0).max_by_key(|(_, count)| **count)?.0
+        self.0.iter().filter(|(_, count)| *count > 0).max_by_key(|(_, count)| *count)?.0
     }
 }
