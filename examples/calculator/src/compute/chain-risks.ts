@@ -1,5 +1,5 @@
 // The risks that follow from a list of changes, and that no single call of the library can give.
-import type { Cluster } from "podstripe";
+import type { Cluster, LeaderCanary } from "podstripe";
 import type { Risk } from "podstripe-elements/data";
 import type { ChangeOf } from "../state/changes.js";
 import type { Exempt } from "../state/fields.js";
@@ -21,7 +21,8 @@ export function risksInChain(chain: Chain, step: Chain["steps"][number]): Risk[]
   const warnings: string[] = [];
   if (change.kind === "canary" && change.brokers && !step.leaderCanary) warnings.push(...obstaclesOfPod(step.start));
   if (change.kind === "canary" && change.exempt) warnings.push(...ofExemptions(chain.end, change.exempt));
-  if (change.kind === "canary" && change.exempt && step.leaderCanary) warnings.push(...ofLeaderCanary(change.exempt));
+  if (change.kind === "canary" && change.exempt && step.leaderCanary)
+    warnings.push(...ofLeaderCanary(step.leaderCanary, change.exempt));
   if (change.kind === "grow") warnings.push(KEYS_MOVE);
   if (change.kind === "add") warnings.push(...ofAddition(before, change));
   if (change.kind === "retire") warnings.push(...ofRetirement(before, chain.end, change), ...unlistedLogs(step));
@@ -34,12 +35,13 @@ export function risksInChain(chain: Chain, step: Chain["steps"][number]): Risk[]
   return risks;
 }
 
-/** A leader canary never leads the topics of Kafka and of shared services, whose names start with an underscore. */
-function ofLeaderCanary({ topics, prefixes }: Exempt): string[] {
-  const names = [...topics, ...prefixes.map((prefix) => `${prefix}*`)].filter((name) => !name.startsWith("_"));
+/** A leader canary has no rule, so it may be chosen to lead a topic that the user wants to keep out. */
+function ofLeaderCanary({ partitions }: LeaderCanary, { topics, prefixes }: Exempt): string[] {
+  const led = new Set(partitions.map(({ topic }) => topic));
+  const names = [...led].filter((name) => topics.includes(name) || prefixes.some((prefix) => name.startsWith(prefix)));
   if (names.length === 0) return [];
   return [
-    `the topics to keep out apply only to a pod, so this leader canary may lead ${firstOf(names, 6)}; ` +
+    `the topics to keep out apply only to a pod, so this leader canary would lead ${firstOf(names, 6)}; ` +
       "to prevent that, exempt them when you run podstripe deploy",
   ];
 }

@@ -89,10 +89,14 @@ test("a leader canary shows today's share only on today's cluster", async () => 
 });
 
 test("a leader canary warns that it ignores the topics to keep out of a pod", async () => {
-  const risksWith = async (topics) => {
-    const change = newChange("canary", { way: "leader", exempt: { topics, prefixes: [], internal: true } });
-    return JSON.stringify((await ask("review", stateOf(loaded(TEXT), [change]))).urgent);
+  const { topic } = load(TEXT).recommend().leaderCanary.partitions[0];
+  const risksWith = async (name) => {
+    const renamed = TEXT.replaceAll(JSON.stringify(topic), JSON.stringify(name));
+    const change = newChange("canary", { way: "leader", exempt: { topics: [name], prefixes: [], internal: true } });
+    return JSON.stringify((await ask("review", stateOf(loaded(renamed), [change]))).risks);
   };
-  assert.match(await risksWith([TOPICS.at(-1).name]), /apply only to a pod/);
-  assert.doesNotMatch(await risksWith(["_schemas"]), /apply only to a pod/);
+  assert.match(await risksWith("orders-eu"), /would lead orders-eu/);
+  assert.match(await risksWith("_orders"), /would lead _orders/);
+  // Core keeps the topics of shared services away from a leader canary.
+  for (const name of ["_schemas", "connect-offsets"]) assert.doesNotMatch(await risksWith(name), /apply only to a pod/);
 });
