@@ -77,6 +77,7 @@ impl ClusterModel<'_> {
             }
         }
         found.notes = self.notes_on(&PARTS);
+        found.notes.extend(self.unlisted_brokers_in_sync());
         (found.verdict, found.counts) =
             InputFindings::take(&mut found.notes, cluster).add_to(&mut found.findings);
         found.summarize(cluster.brokers().len());
