@@ -1,6 +1,6 @@
 //! Places topics by the cluster's load.
 
-use alloc::{collections::BTreeSet, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
 
 use super::{
     checks::{check_racks, check_topics},
@@ -105,8 +105,10 @@ pub(crate) fn place_balanced(
     // The warnings below name the stopping brokers that do get replicas.
     warnings.retain(|warning| warning.kind != WarningKind::UnusableBrokers);
     // A retiring broker gets nothing, so it does not make its rack larger.
-    let mut in_service = request.clone();
-    in_service.brokers.retain(|broker| !judge.marks().is_retiring(broker.id));
+    let mut in_service = Cow::Borrowed(request);
+    if !judge.marks().retiring.is_empty() {
+        in_service.to_mut().brokers.retain(|broker| !judge.marks().is_retiring(broker.id));
+    }
     warnings.extend(of_placement(&in_service, eligibility, &topics));
     warnings.extend(pods_without_rule(request));
     warnings.extend(forced(judge, &topics));
