@@ -31,7 +31,7 @@ pub(crate) fn value_of(object: &Bound<'_, PyAny>) -> PyResult<Value> {
 
 /// The fields of a planner's result that the core never reads. They are several times as large as the plan, so they
 /// become null. `js/arguments.js` has the same list.
-const UNREAD: [&str; 5] = ["rollback", "moves", "findings", "causes", "overview"];
+const UNREAD: [&str; 4] = ["moves", "findings", "causes", "overview"];
 
 /// From how many bytes on a text is copied without the interpreter's lock.
 const LONG: usize = 1 << 16;

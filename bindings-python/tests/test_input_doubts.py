@@ -1,6 +1,7 @@
 """A result does not look better than its input allows, and raises no alarm that the input cannot support."""
 
 import json
+from dataclasses import replace
 
 import pytest
 from sized_clusters import cluster_of, stock
@@ -54,6 +55,8 @@ def test_a_broker_that_only_the_list_of_brokers_lacks_is_named_in_audits_and_pla
     cluster = load(described([("1,2,5", "1,2,5"), ("2,3,4", "2,3,4")]), brokers=BROKERS)
     plan = cluster.fix()
     for result in (cluster.audit(), plan, cluster.validate(plan), cluster.impact(plan), cluster.rollout()):
+        assert "in sync on broker 5" in str(result)
+    for result in (cluster.blast_radius(), cluster.preflight()):
         assert "in sync on broker 5" in str(result)
     assert "no warnings" not in cluster.fix().overview.headline
 
@@ -239,3 +242,21 @@ def test_a_rollback_from_the_cluster_after_the_plan_says_that_it_undoes_nothing(
     plan = cluster.drain(1)
     assert "undoes nothing" in str(cluster.after(plan).rollback(plan))
     assert "undoes nothing" not in str(cluster.rollback(plan))
+
+
+def test_a_saved_result_starts_from_what_its_planner_saw():
+    cluster = cluster_of("abcabcabc", stock("abcabcabc", [18]))
+    first = cluster.drain(1)
+    drained = cluster.after(first)
+    second = drained.drain(4)
+    assert drained.save_plan(first) == cluster.save_plan(first)
+    assert cluster.save_plan(second) == drained.save_plan(second)
+    # A bare plan has no starting state, so the cluster supplies it.
+    assert cluster.save_plan(second.plan) != drained.save_plan(second.plan)
+
+
+def test_a_result_whose_plan_is_replaced_by_its_rollback_starts_from_the_cluster():
+    cluster = cluster_of("abcabc", stock("abcabc", [12]))
+    planned = cluster.drain(1)
+    saved = json.loads(cluster.after(planned).save_plan(replace(planned, plan=planned.rollback)))
+    assert [tuple(row["from"]) for row in saved["partitions"]] == [tuple(move.after) for move in planned.moves]

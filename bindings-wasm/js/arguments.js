@@ -31,7 +31,7 @@ export function argumentsText(values, isForWorker = false) {
  * The fields of a planner's result that core never reads. They are several times as large as the plan, so they become
  * null. Python's `convert.rs` has the same list.
  */
-const UNREAD = ["rollback", "moves", "findings", "causes", "overview"];
+const UNREAD = ["moves", "findings", "causes", "overview"];
 
 const isLiteral = (value) =>
   typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;

@@ -14,10 +14,10 @@ function chain(on, plan) {
   return [after.toJson(), after.notes, on.savePlan(plan), on.rollback(plan), on.validate(plan)];
 }
 
-test("the moves and the rollback are not written, and the result is not changed", () => {
+test("the moves and the findings are not written, and the result is not changed", () => {
   const planned = cluster.drain([1]);
   const copy = structuredClone(planned);
-  const unread = { rollback: null, moves: null, findings: null, causes: null, overview: null };
+  const unread = { moves: null, findings: null, causes: null, overview: null };
   assert.deepEqual(JSON.parse(argumentsText([planned, { plan: planned, half: "current" }])[0]), [
     { ...copy, ...unread },
     { plan: { ...copy, ...unread }, half: "current" },

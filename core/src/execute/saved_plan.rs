@@ -204,6 +204,21 @@ impl SavedPlan {
         Ok(self)
     }
 
+    /// Replaces the starting state of the partitions that `assignment` has.
+    pub(crate) fn planned_from(mut self, assignment: &Plan) -> Self {
+        for entry in &assignment.entries {
+            let key = (&entry.topic, entry.partition);
+            let found = self.partitions.binary_search_by(|it| (&it.topic, it.partition).cmp(&key));
+            // If both are equal, the caller has replaced the result's plan with its rollback.
+            if let Some(target) = found.ok().and_then(|at| self.partitions.get_mut(at))
+                && target.replicas != entry.replicas
+            {
+                target.from = Some(entry.replicas.clone());
+            }
+        }
+        self
+    }
+
     /// The format of a saved plan has no log directories.
     fn reject_directories(&self) -> Result<(), Error> {
         self.partitions.iter().find(|target| target.log_dirs.is_some()).map_or(Ok(()), |target| {

@@ -11,6 +11,7 @@ use crate::{
         },
         request::{
             declared::{Declared, Signature, fields},
+            inputs::rollback_of_result,
             object::missing,
             parts,
         },
@@ -23,7 +24,8 @@ use crate::{
 
 /// Reads `{plan, current}` and returns the JSON of a [`SavedPlan`](crate::execute::SavedPlan).
 ///
-/// `plan` may be a result of `place`, which needs no `current`. A snapshot also supplies the cluster's id.
+/// `plan` may be a result of `place`, which needs no `current`. A snapshot also supplies the cluster's id. A planner's
+/// result starts from the assignment that the planner saw, even if `current` has another.
 ///
 /// # Errors
 /// Returns `INVALID_REQUEST` or a format error, with the field path; `UNKNOWN_TOPIC_OR_PARTITION`.
@@ -39,9 +41,17 @@ const FIELDS: &[Declared] = fields! {
 pub(crate) const SIGNATURE: Signature =
     Signature { what: "a savePlan request", groups: &[FIELDS, parts::CURRENT], required: &["plan"] };
 
-impl Options for SavedPlan {
+/// The plan of a request.
+struct PlanToSave {
+    plan: SavedPlan,
+    /// The rollback in a planner's result, which is the assignment that the planner saw. Empty for any other input.
+    planned_from: Plan,
+}
+
+impl Options for PlanToSave {
     fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
-        saved_plan_from(&reading.object.required("plan", "a plan")?)
+        let field = reading.object.required("plan", "a plan")?;
+        Ok(Self { plan: saved_plan_from(&field)?, planned_from: rollback_of_result(&field)? })
     }
 }
 
@@ -51,7 +61,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` without topics or for an invalid plan; `UNKNOWN_TOPIC_OR_PARTITION`.
     pub fn save_plan(&self, plan: &Plan) -> Result<String, Error> {
-        self.save(SavedPlan::new(plan.clone())?)
+        Ok(self.with_starting_state(SavedPlan::new(plan.clone())?)?.to_json())
     }
 
     /// Like [`save_plan`](Self::save_plan), for a plan with its details, such as a planner's goal.
@@ -64,21 +74,22 @@ impl ClusterModel<'_> {
         } else {
             SavedPlan::new(plan.clone())
         };
-        self.save(plan?.with_details(details)?)
+        Ok(self.with_starting_state(plan?.with_details(details)?)?.to_json())
     }
 
     pub(crate) fn save_plan_from(&self, request: &Value) -> Result<String, Error> {
-        let (model, plan) = self.with_request(&SIGNATURE, request)?;
-        model.save(plan)
+        let (model, PlanToSave { plan, planned_from }) = self.with_request(&SIGNATURE, request)?;
+        // In a chain of plans, the cluster that saves a result may be from before or after the one that made it.
+        Ok(model.with_starting_state(plan)?.planned_from(&planned_from).to_json())
     }
 
-    fn save(&self, plan: SavedPlan) -> Result<String, Error> {
+    fn with_starting_state(&self, plan: SavedPlan) -> Result<SavedPlan, Error> {
         let none = ClusterState::default();
         let state = match self.topics() {
             _ if plan.has_starting_state() => &none,
             Some(state) => state,
             None => return Err(missing("current", "the topics that the plan was made for")),
         };
-        Ok(plan.starting_from(state, self.details.cluster_id.as_deref())?.to_json())
+        plan.starting_from(state, self.details.cluster_id.as_deref())
     }
 }

@@ -174,6 +174,17 @@ pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
     field.open_object("a result")?.get("goal")?.as_ref().map_or(Ok(PlanGoal::NONE), goal_from)
 }
 
+/// Reads the rollback of a planner's result. For any other input, it is empty.
+pub(crate) fn rollback_of_result(field: &Field<'_>) -> Result<Plan, Error> {
+    if field.value().at("rollback").is_none() {
+        return Ok(Plan::default());
+    }
+    match field.open_object("a result")?.get("rollback")? {
+        Some(rollback) => plan_from_input(&rollback, None, &mut Vec::new()),
+        None => Ok(Plan::default()),
+    }
+}
+
 /// Reads topic names: a list, or a topics-to-move file.
 pub(crate) fn topics_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<String>, Error> {
     if let Value::Text(text) = field.value() {
