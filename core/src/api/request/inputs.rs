@@ -176,13 +176,12 @@ pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
 
 /// Reads the rollback of a planner's result. For any other input, it is empty.
 pub(crate) fn rollback_of_result(field: &Field<'_>) -> Result<Plan, Error> {
-    if field.value().at("rollback").is_none() {
+    let partitions = field.value().at("rollback").and_then(|rollback| rollback.at("partitions"));
+    if !matches!(partitions, Some(Value::List(items)) if !items.is_empty()) {
         return Ok(Plan::default());
     }
-    match field.open_object("a result")?.get("rollback")? {
-        Some(rollback) => plan_from_input(&rollback, None, &mut Vec::new()),
-        None => Ok(Plan::default()),
-    }
+    let rollback = field.open_object("a result")?.required("rollback", "a plan")?;
+    plan_from_input(&rollback, None, &mut Vec::new())
 }
 
 /// Reads topic names: a list, or a topics-to-move file.
