@@ -56,8 +56,8 @@ def test_a_broker_that_only_the_list_of_brokers_lacks_is_named_in_audits_and_pla
     plan = cluster.fix()
     for result in (cluster.audit(), plan, cluster.validate(plan), cluster.impact(plan), cluster.rollout()):
         assert "in sync on broker 5" in str(result)
-    for result in (cluster.blast_radius(), cluster.preflight()):
-        assert "in sync on broker 5" in str(result)
+    assert "in sync on broker 5" in str(cluster.preflight())
+    assert "UNKNOWN_BROKERS" in [note.code for note in cluster.blast_radius().notes]
     assert "no warnings" not in cluster.fix().overview.headline
 
 

@@ -122,7 +122,6 @@ impl ClusterModel<'_> {
         }
         found.groups = analysis::group_coordinators(current, brokers, &options.group_ids)?;
         found.notes.splice(..0, self.notes_on(&PARTS).into_iter().chain(cluster.ignored_rules()?));
-        found.notes.extend(self.unlisted_brokers_in_sync());
         Ok(found)
     }
 }
