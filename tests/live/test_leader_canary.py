@@ -40,10 +40,10 @@ def test_new_topics_and_other_peoples_moves_do_not_let_the_broker_lead(shell):
         shell.start_slowly()
         shell(elect)
         _, chosen = canary_of(steps)
-        until("it leads nothing else", lambda: {name for name, id in leaders(shell).items() if id == 2} == chosen)
         # The move goes on, with the same brokers in another order.
-        listed = shell("kafka-reassign-partitions.sh --list --bootstrap-server $KAFKA")
-        assert "moved-0: replicas: 1,4,2,3. adding: 4. removing: 3." in listed
+        listing = "kafka-reassign-partitions.sh --list --bootstrap-server $KAFKA"
+        until("the move is reordered", lambda: "moved-0: replicas: 1,4,2,3. adding: 4. removing: 3." in shell(listing))
+        until("it leads nothing else", lambda: {name for name, id in leaders(shell).items() if id == 2} == chosen)
         return True
 
     deploy_to_leader_canary(shell, GOOD, options, 130, interrupts=disturb)
