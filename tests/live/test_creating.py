@@ -91,7 +91,10 @@ def test_validate_agrees_with_the_controller(shell):
         for _ in range(1000):
             case = drawn(draw, counts)
             theirs, ours = kafka_rejects(admin, *case), validate_rejects(cluster, *case)
-            assert bool(theirs) == bool(ours), (case[:2], case[2][:3], len(case[2]), case[3], theirs, ours)
+            # Kafka lets a topic grow with the extra replica of a running move, and so with a wrong replication factor.
+            keeps_extra_replica = case[:2] == ("stuck", 2) and len(case[2][0]) == 3
+            is_rejected = bool(theirs) or keeps_extra_replica
+            assert is_rejected == bool(ours), (case[:2], case[2][:3], len(case[2]), case[3], theirs, ours)
             reasons["".join(it for it in theirs if not it.isdigit())[:75] if theirs else "accepted"] += 1
     finally:
         admin.close()

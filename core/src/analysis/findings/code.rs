@@ -34,7 +34,7 @@ codes! {
         CoordinatorsOutsidePod = "COORDINATORS_OUTSIDE_POD",
         /// A plan moves replicas off a cordoned broker, because Kafka rejects a new assignment that keeps them.
         CordonAddsMoves = "CORDON_ADDS_MOVES",
-        /// Kafka rejects the creation or growth of a topic. It is a warning if only the cluster can tell.
+        /// Kafka rejects the creation or growth of a topic, or growth would keep the extra replicas of a move. It is a warning if only the cluster can tell.
         CreationRejected = "CREATION_REJECTED",
         /// A demoted broker is or becomes the preferred leader of partitions.
         DemotedBroker = "DEMOTED_BROKER",
