@@ -93,7 +93,7 @@ test("a leader canary warns that it ignores the topics to keep out of a pod", as
   const risksWith = async (name) => {
     const renamed = TEXT.replaceAll(JSON.stringify(topic), JSON.stringify(name));
     const change = newChange("canary", { way: "leader", exempt: { topics: [name], prefixes: [], internal: true } });
-    return JSON.stringify((await ask("review", stateOf(loaded(renamed), [change]))).risks);
+    return JSON.stringify((await ask("review", stateOf(loaded(renamed), [change]))).urgent);
   };
   assert.match(await risksWith("orders-eu"), /would lead orders-eu/);
   assert.match(await risksWith("_orders"), /would lead _orders/);
