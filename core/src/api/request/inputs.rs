@@ -44,9 +44,12 @@ pub(crate) fn half_from(object: &Object<'_>) -> Result<Option<Half>, Error> {
     object.optional_choice("half", &[("current", Half::Current), ("proposed", Half::Proposed)])
 }
 
+fn has_items(list: Option<&Value>) -> bool {
+    matches!(list, Some(Value::List(items)) if !items.is_empty())
+}
+
 /// Rejects a planner's result that has no plan because its goal is unreachable. It must not pass for "nothing to do".
 pub(crate) fn check_not_withheld(result: &Field<'_>) -> Result<(), Error> {
-    let has_items = |list: Option<&Value>| matches!(list, Some(Value::List(items)) if !items.is_empty());
     let value = result.value();
     if has_items(value.at("unreachable"))
         && !has_items(value.at("plan").and_then(|plan| plan.at("partitions")))
@@ -176,8 +179,7 @@ pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
 
 /// Reads the rollback of a planner's result. For any other input, it is empty.
 pub(crate) fn rollback_of_result(field: &Field<'_>) -> Result<Plan, Error> {
-    let partitions = field.value().at("rollback").and_then(|rollback| rollback.at("partitions"));
-    if !matches!(partitions, Some(Value::List(items)) if !items.is_empty()) {
+    if !has_items(field.value().at("rollback").and_then(|rollback| rollback.at("partitions"))) {
         return Ok(Plan::default());
     }
     let rollback = field.open_object("a result")?.required("rollback", "a plan")?;
