@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use crate::{
     answer::{Recorded, taped},
-    convert::value_of,
+    convert::{argument_of, value_of},
     errors::guarded,
     placement::Placement,
     tape::Tape,
@@ -38,7 +38,8 @@ pub(crate) fn call_on<'py>(
     name: &str,
     arguments: &[Bound<'py, PyAny>],
 ) -> PyResult<Bound<'py, PyAny>> {
-    let arguments = arguments.iter().map(value_of).collect::<PyResult<Vec<_>>>()?;
+    let arguments =
+        arguments.iter().map(|argument| argument_of(name, argument)).collect::<PyResult<Vec<_>>>()?;
     // The arguments go in, so that they too are dropped without the lock.
     let received = guarded(py, move || {
         let received = match cluster {

@@ -24,9 +24,18 @@ use crate::{
 
 /// A request as the core reads it. What Python cannot say exactly stays what it is, and the core refuses it by name.
 pub(crate) fn value_of(object: &Bound<'_, PyAny>) -> PyResult<Value> {
+    convert(object, false)
+}
+
+/// Converts an argument of the core function `name`. Only `savePlan` reads the rollback of a planner's result.
+pub(crate) fn argument_of(name: &str, object: &Bound<'_, PyAny>) -> PyResult<Value> {
+    convert(object, name == "savePlan")
+}
+
+fn convert(object: &Bound<'_, PyAny>, keeps_rollback: bool) -> PyResult<Value> {
     let unknown = object.py().import("podstripe._types")?.getattr("UNKNOWN")?;
     let (budget, yielder) = (Budget::default(), Yielder::default());
-    Converter { budget, yielder, unknown, classes: HashMap::new() }.value(object, 0)
+    Converter { budget, yielder, unknown, classes: HashMap::new(), keeps_rollback }.value(object, 0)
 }
 
 /// The fields of a planner's result that the core never reads. They are several times as large as the plan, so they
@@ -43,6 +52,8 @@ struct Converter<'py> {
     unknown: Bound<'py, PyAny>,
     /// The classes of the objects so far that are none of Python's own, by their addresses.
     classes: HashMap<usize, Class<'py>>,
+    /// Whether the rollback of a planner's result is converted. Otherwise it becomes null.
+    keeps_rollback: bool,
 }
 
 /// The fields of a dataclass.
@@ -205,6 +216,11 @@ impl<'py> Converter<'py> {
         Ok(fields)
     }
 
+    /// Returns whether the call ignores this field of a planner's result.
+    fn is_unread(&self, key: &str) -> bool {
+        UNREAD.contains(&key) || (key == "rollback" && !self.keeps_rollback)
+    }
+
     /// A field that is `UNKNOWN` is not there.
     fn dataclass(
         &mut self,
@@ -216,7 +232,7 @@ impl<'py> Converter<'py> {
         let has_field = |key: &str| fields.iter().any(|field| field.key == key);
         let is_planned = depth <= 1 && has_field("plan") && has_field("rollback") && has_field("moves");
         for FieldOf { name, key, unread } in fields {
-            if is_planned && UNREAD.contains(&key.as_str()) {
+            if is_planned && self.is_unread(key) {
                 entries.push((key.clone(), Value::Null));
                 continue;
             }

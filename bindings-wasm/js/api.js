@@ -29,7 +29,7 @@ function asData(result) {
  * @param {(options: unknown) => unknown[]} convert.options returns the arguments that carry a partitioner's options
  * @param {(head: any) => object} convert.head returns the head of `placeFlat` as an object
  * @param {(thrown: any) => object | undefined} convert.details returns the core's error, if that is what was thrown
- * @param {(values: unknown[]) => unknown[]} [convert.arguments] replaces `argumentsText`
+ * @param {(values: unknown[], name?: string) => unknown[]} [convert.arguments] replaces `argumentsText`
  */
 export function bind(engine, convert) {
   const writeArguments = convert.arguments ?? argumentsText;
@@ -42,7 +42,10 @@ export function bind(engine, convert) {
       throw errorOf(thrown, convert.details(thrown));
     }
   };
-  const call = (name, ...values) => enter(writeArguments, values, ({ call }, text, texts) => call(name, text, texts));
+  const call = (name, ...values) => {
+    const write = (given) => writeArguments(given, name);
+    return enter(write, values, ({ call }, text, texts) => call(name, text, texts));
+  };
   /** A call that takes some fields of its request as arguments, and the others as options. */
   const callWith = (name, options, fields) => call(name, withFields(options, fields));
   /** Exports a result, and warns if it has an error. */

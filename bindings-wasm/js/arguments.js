@@ -19,12 +19,15 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
 
 /**
  * @param {unknown[]} values the arguments of a call, whatever a caller gave
+ * @param {string} [name] the core function that is called
  * @param {boolean} [isForWorker] whether the sources of a worker's clusters may stand among the texts
  * @returns {[text: string, texts: string[]]}
  */
-export function argumentsText(values, isForWorker = false) {
+export function argumentsText(values, name, isForWorker = false) {
   const writer = new Writer(TEXT, isForWorker);
-  return [`[${values.map((value) => writer.value(withoutUnreadParts(value), 0)).join()}]`, writer.texts];
+  // Only savePlan reads the rollback of a planner's result.
+  const unread = name === "savePlan" ? UNREAD : [...UNREAD, "rollback"];
+  return [`[${values.map((value) => writer.value(withoutUnreadParts(value, unread), 0)).join()}]`, writer.texts];
 }
 
 /**
@@ -46,12 +49,13 @@ const isPlanned = (value) =>
   Array.isArray(stored(stored(value, "plan"), "partitions"));
 
 /** Trims an argument that is a planner's result, or a request that has one as its plan. */
-function withoutUnreadParts(argument) {
+function withoutUnreadParts(argument, unread) {
   if (isPlanned(argument)) {
-    const unread = UNREAD.filter((key) => stored(argument, key) !== undefined);
-    return { ...argument, ...Object.fromEntries(unread.map((key) => [key, null])) };
+    const present = unread.filter((key) => stored(argument, key) !== undefined);
+    return { ...argument, ...Object.fromEntries(present.map((key) => [key, null])) };
   }
-  return isPlanned(stored(argument, "plan")) ? { ...argument, plan: withoutUnreadParts(argument.plan) } : argument;
+  if (!isPlanned(stored(argument, "plan"))) return argument;
+  return { ...argument, plan: withoutUnreadParts(argument.plan, unread) };
 }
 
 /** Returns a copy that consists of Maps, arrays and JSON primitives, and so runs no code when it is read. */

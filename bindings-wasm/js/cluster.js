@@ -23,7 +23,7 @@ const TARGET = Symbol("target");
  * @returns {Call}
  */
 function callOf(name, argument, cluster) {
-  const [text, texts] = argumentsText([argument]);
+  const [text, texts] = argumentsText([argument], name);
   return { name, text, texts, cluster };
 }
 
@@ -77,7 +77,7 @@ export function withClusters(api, reserve) {
    */
   function call(cluster, name, ...values) {
     const { source } = stateOf(cluster);
-    const written = argumentsText(values);
+    const written = argumentsText(values, name);
     return inEngine((engine) => models.get(engine, source).call(name, ...written));
   }
 

@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { packageFile } from "./data.mjs";
 import { largeCluster } from "./large-cluster.mjs";
 
-const { load, place } = await import(packageFile("podstripe/node.js"));
+const { load, place, savePlan } = await import(packageFile("podstripe/node.js"));
+const worker = await import(packageFile("podstripe/worker/node.js"));
 const { argumentsText } = await import(packageFile("podstripe/arguments.js"));
 const cluster = load(largeCluster(place, { brokers: 9, topics: 12 }));
 
@@ -14,15 +15,27 @@ function chain(on, plan) {
   return [after.toJson(), after.notes, on.savePlan(plan), on.rollback(plan), on.validate(plan)];
 }
 
-test("the moves and the findings are not written, and the result is not changed", () => {
+test("the moves and the rollback are not written, and the result is not changed", () => {
   const planned = cluster.drain([1]);
   const copy = structuredClone(planned);
-  const unread = { moves: null, findings: null, causes: null, overview: null };
+  const unread = { rollback: null, moves: null, findings: null, causes: null, overview: null };
   assert.deepEqual(JSON.parse(argumentsText([planned, { plan: planned, half: "current" }])[0]), [
     { ...copy, ...unread },
     { plan: { ...copy, ...unread }, half: "current" },
   ]);
   assert.deepEqual(structuredClone(planned), copy);
+});
+
+test("every form of savePlan records the assignment that the planner saw", async () => {
+  const planned = cluster.drain([1]);
+  const expected = cluster.savePlan(planned);
+  const drained = cluster.after(planned);
+  const current = drained.toJson();
+  assert.notEqual(drained.savePlan(planned.plan), cluster.savePlan(planned.plan));
+  assert.equal(drained.savePlan(planned), expected);
+  assert.equal(savePlan({ plan: planned, current }), expected);
+  assert.equal(await (await worker.load(current)).savePlan(planned), expected);
+  assert.equal(await worker.savePlan({ plan: planned, current }), expected);
 });
 
 test("a result is read like its text, also when it is edited or passed to another cluster", () => {

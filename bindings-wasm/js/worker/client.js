@@ -13,7 +13,7 @@ import { takeSignal } from "./signal.js";
 /** @import { Call } from "../models.js" */
 
 const CONVERT = {
-  arguments: (/** @type {unknown[]} */ values) => argumentsText(values, true),
+  arguments: (/** @type {unknown[]} */ values, /** @type {string=} */ name) => argumentsText(values, name, true),
   options: () => [],
   head: (/** @type {object} */ head) => head,
   details: () => undefined,

@@ -31,7 +31,7 @@ const withoutSources = ({ cluster, texts, ...rest }) => ({
  * @returns {Call}
  */
 function callOf(name, argument, cluster) {
-  const [text, texts] = argumentsText([argument], true);
+  const [text, texts] = argumentsText([argument], name, true);
   return { name, text, texts, cluster };
 }
 
