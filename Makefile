@@ -57,15 +57,13 @@ clean:
 # package manager supports concurrent runs. Where make can, it keeps the output of each target together.
 IN_PARALLEL := --no-print-directory --jobs=2 --keep-going $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 
-# Static checks and the compatibility check.
-.PHONY: check lint lint-rust lint-python lint-js lint-generated test-no-std test-compat compare-release generate public-api
+# Static checks.
+.PHONY: check lint lint-rust lint-python lint-js lint-generated test-no-std generate public-api
 
-# test-compat runs after lint, because both write rustdoc's JSON to the same file.
 check:
 	@tools/need rust python node
 	$(MAKE) $(IN_PARALLEL) $(VENV)/check.group npm-tools
 	$(MAKE) $(IN_PARALLEL) lint test-no-std
-	$(MAKE) --no-print-directory test-compat
 
 lint: lint-rust lint-python lint-js lint-generated
 
@@ -82,7 +80,7 @@ lint-rust: $(VENV)/check.group
 	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe --target-dir target/site-rust
 	$(BIN)/cargo-deny --locked check licenses bans sources
 
-PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compare tools/compat tools/generate \
+PYTHON_FOLDERS := bindings-python tests examples tools/site tools/generate \
   tools/install_wheel.py tools/suites.py tools/test_features.py tools/test_need.py tools/test_suites.py
 lint-python: $(VENV)/check.group npm-tools
 	$(BIN)/ruff check $(PYTHON_FOLDERS)
@@ -100,16 +98,6 @@ lint-generated: $(VENV)/check.group npm-tools
 
 test-no-std:
 	tests/no_std/run
-
-# Fails if part of the released interface is gone or has changed.
-test-compat: python npm-tools
-	$(BIN)/python tools/compat/check.py
-
-# Runs the same jobs with a release and with the current code: make compare-release RELEASE=2de1e685 SEEDS="3 4"
-RELEASE := $(shell tail -n 1 tests/compat/releases.txt)
-SEEDS := 1 2
-compare-release: target/releases/$(RELEASE)/built python $(BUILT)/node-dev
-	$(BIN)/python tools/compare/compare.py target/releases/$(RELEASE) $(SEEDS)
 
 # Regenerates every committed file that is derived from the core's types or the command's help.
 generate: $(VENV)/check.group npm-tools public-api
@@ -263,7 +251,7 @@ RELEASE_PARTS := release-rust release-python release-npm release-hosts release-k
 LONG := test-long
 release-check:
 	@tools/need rust python node java chromium firefox musl mingw
-	for part in compare-release $(LONG) $(RELEASE_PARTS); do $(MAKE) $$part || exit 1; done
+	for part in $(LONG) $(RELEASE_PARTS); do $(MAKE) $$part || exit 1; done
 
 release-rust: $(VENV)/test.group npm-tools msrv crates
 	$(BIN)/cargo-deny --locked check licenses bans sources

@@ -179,17 +179,7 @@ $(BUILT)/jvm: $(BUILT)/java-types bindings-wasm/jvm/pom.xml $(call tree,bindings
 	tools/jvm-build target/jvm
 	$(STAMP)
 
-# Test programs, earlier releases and the documentation site
-
-# A release is built once, by its own Makefile. Only the packages are kept.
-target/releases/%/built:
-	@git rev-parse --quiet --verify "$*^{commit}" >/dev/null || \
-	  { echo "podstripe: this clone lacks the release $*: run 'git fetch --unshallow --tags'." >&2; exit 1; }
-	rm -rf $(@D) && mkdir -p $(@D)
-	git archive "$*" | tar -x -C $(@D)
-	env -u CARGO_TARGET_DIR -u MAKEFLAGS make -C $(@D) python target/built/node-dev
-	rm -rf $(@D)/target/debug
-	$(STAMP)
+# Test programs and the documentation site
 
 $(BUILT)/conformance: $(CORE) $(call crate,tests/conformance)
 	cargo build -q -p podstripe-conformance

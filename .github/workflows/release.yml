@@ -28,9 +28,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
-      # The comparison builds the last release from the history.
       - uses: actions/checkout@v5
-        with: { persist-credentials: false, fetch-depth: 0 }
+        with: { persist-credentials: false }
       - name: Check the tag against the version and the changelog
         if: github.event_name == 'push'
         run: tools/check-tag "$GITHUB_REF_NAME"

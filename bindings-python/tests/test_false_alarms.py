@@ -1,4 +1,4 @@
-"""Harmless calls pass, and still say what they noticed. tests/compat/scripts.txt also runs them."""
+"""Harmless calls pass, and still say what they noticed."""
 
 import json
 from pathlib import Path

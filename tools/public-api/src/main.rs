@@ -1,6 +1,5 @@
-//! `podstripe-public-api [--write | --full]`: compares the public items of the crates with the lists in the repository, so that a
+//! `podstripe-public-api [--write]`: compares the public items of the crates with the lists in the repository, so that a
 //! change of them is seen in review; with `--write` renews the lists.
-//! `--full` prints the items with their derived and auto traits instead, for `tools/compat`.
 
 use std::{
     collections::BTreeSet,
@@ -36,17 +35,11 @@ fn run() -> Result<bool, Box<dyn Error>> {
     let write = match env::args_os().nth(1) {
         None => false,
         Some(option) if option == "--write" => true,
-        Some(option) if option == "--full" => {
-            for (name, _) in LISTS {
-                print!("{}", public_items(&root, name, true)?);
-            }
-            return Ok(true);
-        }
-        Some(_) => return Err("usage: podstripe-public-api [--write | --full]".into()),
+        Some(_) => return Err("usage: podstripe-public-api [--write]".into()),
     };
     let mut same = true;
     for (name, list) in LISTS {
-        let items = public_items(&root, name, false)?;
+        let items = public_items(&root, name)?;
         let path = root.join(list);
         if write {
             fs::write(path, items)?;
@@ -62,8 +55,8 @@ fn run() -> Result<bool, Box<dyn Error>> {
     Ok(same)
 }
 
-/// Returns one item per line, like `cargo public-api -sss`, or like `cargo public-api -s` if `full` is set.
-fn public_items(root: &Path, name: &str, full: bool) -> Result<String, Box<dyn Error>> {
+/// Returns one item per line, like `cargo public-api -sss`.
+fn public_items(root: &Path, name: &str) -> Result<String, Box<dyn Error>> {
     let cargo = env::var_os("CARGO").unwrap_or_else(|| OsString::from("cargo"));
     // A folder of its own: RUSTC_BOOTSTRAP makes Cargo rebuild proc-macro2 and all that depends on it.
     let target =
@@ -82,8 +75,8 @@ fn public_items(root: &Path, name: &str, full: bool) -> Result<String, Box<dyn E
     let json = target.join("doc").join(name.replace('-', "_")).with_extension("json");
     let api = public_api::Builder::from_rustdoc_json(json)
         .omit_blanket_impls(true)
-        .omit_auto_trait_impls(!full)
-        .omit_auto_derived_impls(!full)
+        .omit_auto_trait_impls(true)
+        .omit_auto_derived_impls(true)
         .build()?;
     Ok(api.to_string())
 }

@@ -1,4 +1,0 @@
-- {name: a, partitions: 6, replicationFactor: 3, retention: 7d, configs: {retention.ms: 604800000}}
-- {name: b, partitions: 6, replicationFactor: 3, retentionDays: 7, configs: {retention.ms: 604800000}}
-- {name: c, partitions: 6, replicationFactor: 3, compacted: true, configs: {cleanup.policy: compact}}
-- {name: d, partitions: 6, replicationFactor: 3, geoReplication: true, dataRetentionClass: gdpr}

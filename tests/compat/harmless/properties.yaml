@@ -1,1 +1,0 @@
-- {name: a, partitions: 6, replicationFactor: 3, properties: {owner: payments, pii: true}}

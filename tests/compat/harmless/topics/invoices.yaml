@@ -1,3 +1,0 @@
-name: invoices
-replicas: 3
-email: sales@example.com

@@ -1,2 +1,0 @@
-name: refunds
-acls: [{user: billing, role: read}]

@@ -1,2 +1,0 @@
-- name: billing-events
-- name: search-events
