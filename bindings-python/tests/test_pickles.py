@@ -3,6 +3,7 @@
 import dataclasses
 import json
 import pickle
+import re
 from pathlib import Path
 
 import pytest
@@ -96,6 +97,7 @@ def test_placements_that_were_pickled_as_requests_keep_their_replicas():
 def test_older_objects_get_the_defaults_of_their_new_fields():
     stored = unpickled("stored-282523e7/objects.pickle")
     assert (stored["topic"], stored["canary"]) == (Topic("orders", 4, 2), Canary("canary", 10))
+    assert len(place([Broker(1), Broker(2)], [stored["topic"]]).topics["orders"].replicas) == 4
     with pytest.warns(UserWarning, match="the topic already exists"):
         assert stored["placement"].to_replica_assignment() == stored["assignment"]
     # `asdict` reads every field at every depth.
@@ -135,3 +137,35 @@ def test_results_of_version_0_6_open_whole():
         assert len(fields) >= len(text) and fields.get("verdict") == text.get("verdict")
     moves = json.loads(stored["plan"].to_json())["moves"]
     assert [list(it.after) for it in stored["plan"].moves] == [it["after"] for it in moves] != []
+
+
+def assert_fields(value, expected, path):
+    """Asserts that a result has the values of its JSON at every depth. Rows were pickled without the fields' names."""
+    if dataclasses.is_dataclass(value):
+        for key, item in expected.items():
+            # Only JSON has a size twice, as text and as a number.
+            if not key.endswith("Number"):
+                assert_fields(getattr(value, re.sub("[A-Z]", r"_\g<0>", key).lower()), item, f"{path}.{key}")
+    elif isinstance(expected, dict):
+        assert list(map(str, value)) == list(expected), path
+        assert_fields(list(value.values()), list(expected.values()), path)
+    elif isinstance(expected, list):
+        for at, (row, item) in enumerate(zip(value, expected, strict=True)):
+            assert_fields(row, item, f"{path}[{at}]")
+    elif isinstance(expected, str) and isinstance(value, int | float):
+        # JSON has sizes and percentages as text.
+        assert value == type(value)(expected), path
+    else:
+        assert value == expected, path
+
+
+def test_results_of_version_0_7_open_whole():
+    stored = unpickled("stored-f4234c1a/results.pickle")
+    assignment = (COMPAT / "stored-f4234c1a/placement.txt").read_text().strip()
+    assert stored.pop("placement").to_replica_assignment() == assignment
+    cluster = stored.pop("cluster")
+    assert (len(cluster.brokers), len(cluster.partitions)) == (6, 66)
+    assert cluster.audit().isolation.violations == stored["audit"].isolation.violations > 0
+    assert stored.keys() == {"recommendation", "plan", "audit", "blast", "impact", "rollout"}
+    for name, result in stored.items():
+        assert_fields(result, json.loads(result.to_json()), name)

@@ -3,13 +3,23 @@
 import csv
 import json
 import shutil
+import tomllib
 import zipfile
 from pathlib import Path
 
 import pytest
 from test_cli import podstripe
 
-from podstripe import Topic, _native, apply_step, lease_step, load
+from podstripe import Topic, _native, apply_step, deploy_step, lease_step, load
+
+COMPAT = Path(__file__).parents[2] / "tests/compat"
+FOLDERS = sorted(path.parent.name for path in COMPAT.glob("stored-*/cluster.json"))
+PLANS = sorted(
+    f"{folder}/{path.name}"
+    for folder in FOLDERS
+    for path in (COMPAT / folder).glob("*.json")
+    if "partitions" in json.loads(path.read_bytes())
+)
 
 
 @pytest.fixture(autouse=True)
@@ -158,3 +168,86 @@ def test_the_records_of_a_stored_cluster_keep_its_brokers_out_of_service(with_ma
     assert {id for replicas in placed.replicas for id in replicas} == {1, 4, 5, 6}
     assert all(replicas[0] != 1 for replicas in placed.replicas)
     assert [it.brokers for it in load(Path("cluster.json")).audit().findings if it.code == "SUSPECT_BROKER"] == [(4,)]
+
+
+@pytest.mark.parametrize("folder", FOLDERS)
+def test_the_command_reads_each_snapshot_with_its_settings(folder, tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(COMPAT / folder, tmp_path / folder))
+    written = tomllib.loads("".join(path.read_text() for path in Path().glob("podstripe.toml")))
+    assert settings() == {f"--{name}": json.dumps(value).strip('"') for name, value in written.items()}
+    audit = json.loads(podstripe("audit", "--snapshot", "cluster.json", "--json").out)
+    assert audit["health"]["partitions"] == sum(len(it["partitions"]) for it in stored("cluster.json")["topics"])
+
+
+@pytest.mark.parametrize("name", PLANS)
+def test_the_command_reads_and_checks_each_plan(name, tmp_path, monkeypatch):
+    def rows(plan):
+        return sorted((row["topic"], row["partition"], row["replicas"]) for row in plan["partitions"])
+
+    folder, plan = name.split("/")
+    monkeypatch.chdir(shutil.copytree(COMPAT / folder, tmp_path / folder))
+    assert rows(json.loads(podstripe("convert", plan, "--to", "reassignment").out)) == rows(stored(plan)) != []
+    # Most snapshots were taken after their plans had run, so findings are expected.
+    checked = podstripe("validate", plan, "--snapshot", "cluster.json", "--fail-on", "never")
+    assert checked.code == 0, checked.err
+
+
+@pytest.fixture
+def with_leader_canary(tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(COMPAT / "stored-f4234c1a", tmp_path / "leader-canary"))
+
+
+def test_the_snapshot_and_plans_of_version_0_7_are_read_whole(with_leader_canary):
+    cluster = load(Path("cluster.json"))
+    assert json.loads(cluster.to_json()) == stored("cluster.json")
+    for name in ("drain.json", "drain.rollback.json"):
+        assert json.loads(cluster.save_plan(Path(name))) == stored(name)
+
+
+UNCLEAN = "unclean.leader.election.enable"
+
+
+def deploy(cluster, journal, now, **options):
+    return deploy_step(
+        json.dumps(cluster), now, "v2", journal=journal, leader_canary=True, inspects_brokers=True, **options
+    )
+
+
+def continuing(name, **options):
+    """Returns the first step of a new run with a stored journal, on the cluster as that deployment left it."""
+    cluster, journal = stored("cluster.json"), stored(name)
+    # A journal has only a digest of its command, so it gets that of this test.
+    journal["build"] = json.loads(deploy(cluster, None, 0, first=True, has_probe=True).journal)["build"]
+    return deploy(cluster, json.dumps(journal), journal["since"] + 600, first=True, has_probe=True, **options)
+
+
+def test_a_held_leader_canary_resumes_once_its_change_is_accepted(with_leader_canary):
+    name = "deploy-leader-canary-held.journal"
+    held, accepted = continuing(name), continuing(name, accept_changes=[UNCLEAN])
+    assert (held.status, list(held.deployed), UNCLEAN in held.message) == ("waiting", [4], True)
+    assert (accepted.status, list(accepted.deployed)) == ("running", [4])
+
+
+def test_a_failed_leader_canary_is_retried(with_leader_canary):
+    step = continuing("deploy-leader-canary-failed.journal", retry=True)
+    assert (step.status, list(step.deployed)) == ("running", [4])
+
+
+@pytest.mark.parametrize("name", ["deploy-leader-canary-held.journal", "deploy-leader-canary-failed.journal"])
+def test_cancelling_a_leader_canary_restores_the_replica_order(with_leader_canary, name):
+    cluster, journal = stored("cluster.json"), stored(name)
+    partitions = {(topic["name"], it["partition"]): it for topic in cluster["topics"] for it in topic["partitions"]}
+    expected = {key: it["replicas"] for key, it in partitions.items()}
+    for topic, rows in journal["reordered"].items():
+        expected |= {(topic, int(partition)): row["original"] for partition, row in rows.items()}
+    # A broker with a change that endangers data would still be kept from leading.
+    step = continuing(name, cancel=True, accept_changes=[UNCLEAN])
+    for now in range(journal["since"] + 601, journal["since"] + 660):
+        if step.status == "cancelled":
+            break
+        for action in step.actions:
+            if action.kind == "reassign":
+                partition = partitions[action.topic, action.partition]
+                partition.update(replicas=list(action.replicas), leader=action.replicas[0])
+        step = deploy(cluster, step.journal, now, cancel=True)
+    assert (step.status, {key: it["replicas"] for key, it in partitions.items()}) == ("cancelled", expected)

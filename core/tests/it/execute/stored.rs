@@ -17,13 +17,14 @@ use crate::support::files;
 
 const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 
-/// The folders of `tests/compat` with journals of versions 1 to 6.
+/// The folders of `tests/compat` with journals of versions 1 to 7.
 const V1: &str = "stored-d68981f1";
 const V2: &str = "stored-17026986";
 const V3: &str = "stored-282523e7";
 const V4: &str = "stored-14222c16";
 const V5: &str = "stored-2de1e685";
 const V6: &str = "stored-c8d77444";
+const V7: &str = "stored-f4234c1a";
 
 fn stored(folder: &str, name: &str) -> String {
     files::read(&format!("tests/compat/{folder}/{name}")).trim_end().into()
@@ -84,7 +85,9 @@ fn the_journal_of_apply_opens_whole_and_resumes() {
 
 #[test]
 fn the_journals_of_enforce_a_drain_and_a_demotion_open_whole() {
-    for (folder, name) in [(V2, "enforce.journal"), (V6, "drain.journal"), (V6, "demote.journal")] {
+    for (folder, name) in
+        [(V2, "enforce.journal"), (V6, "drain.journal"), (V6, "demote.journal"), (V7, "drain.journal")]
+    {
         let text = stored(folder, name);
         assert_eq!(ApplyJournal::from_text(&text).unwrap().to_text(), text);
     }
@@ -108,6 +111,8 @@ fn the_files_of_a_cluster_with_a_published_rule_open_whole() {
         (V6, "drain.json"),
         (V6, "drain.rollback.json"),
         (V6, "fill.json"),
+        (V7, "drain.json"),
+        (V7, "drain.rollback.json"),
     ] {
         let plan = stored(folder, name);
         let request = Value::from_json("", &json!({"plan": plan}).to_string()).unwrap();
@@ -120,6 +125,7 @@ fn resuming(folder: &str, name: &str) -> Deployer {
     let text = stored(folder, name);
     assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text);
     let now = match folder {
+        V7 => 1_799_438_000,
         V6 => 1_799_086_000,
         V5 => 1_798_840_000,
         V4 => 1_798_700_000,
@@ -182,6 +188,9 @@ fn the_journals_of_deploy_are_undone() {
         (V5, "deploy-held.journal", &[4]),
         (V5, "deploy-handed-back.journal", &[4]),
         (V6, "deploy-held.journal", &[4]),
+        (V7, "deploy-bystander.journal", &[4, 5, 6]),
+        (V7, "deploy-leader-canary-failed.journal", &[4]),
+        (V7, "deploy-leader-canary-held.journal", &[4]),
     ] {
         let mut deployer = resuming(folder, name);
         (deployer.request.cancel, deployer.request.has_undo) = (true, true);
