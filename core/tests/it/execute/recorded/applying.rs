@@ -95,6 +95,10 @@ pub(super) fn run_stored(text: &str, option: &str, recorder: &mut Recorder) -> S
             let simulated = kafka.topics.entry(topic["name"].as_str().unwrap().into());
             let simulated = simulated.or_insert(Topic { min_isr: 1, ..Topic::default() });
             simulated.partitions.resize(count, Partition::new(&replicas, 10));
+            if entry["mark"] == "running" {
+                let target: Vec<i32> = serde_json::from_value(entry["to"].clone()).unwrap();
+                simulated.partitions[count - 1].reassign(&target);
+            }
         }
     }
     // A journal has only a digest of its plan, so it gets that of the driver's.

@@ -169,8 +169,12 @@ pub(super) fn run(dice: &mut Dice, recorder: &mut Recorder) {
 
 /// Resumes, retries, cancels or undoes a stored journal.
 pub(super) fn run_stored(text: &str, option: &str, recorder: &mut Recorder) -> StepStatus {
-    let since = serde_json::from_str::<Value>(text).unwrap()["since"].as_u64().unwrap();
-    let mut deployer = resuming_text(text, since + 600);
+    let journal: Value = serde_json::from_str(text).unwrap();
+    let mut deployer = resuming_text(text, journal["since"].as_u64().unwrap() + 600);
+    // One journal was written on the simulator, whose cluster has another id.
+    if journal["clusterId"] == "c" {
+        deployer.kafka.id = "c";
+    }
     deployer.request.has_probe = false;
     deployer.request.retry = option == "retry";
     deployer.request.cancel = option == "cancel" || option == "undo";

@@ -8,6 +8,7 @@ mod deploying;
 
 use std::{collections::BTreeSet, env, fs, path::Path};
 
+use podstripe::execute::StepStatus;
 use serde::Serialize;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
@@ -97,6 +98,8 @@ fn exhaustive_stored_journals_resume_and_cancel_as_recorded() {
         for option in ["resume", "cancel"] {
             let status =
                 applying::run_stored(&files::read(&format!("tests/compat/{path}")), option, &mut recorder);
+            let expected = if option == "cancel" { StepStatus::Cancelled } else { StepStatus::Done };
+            assert_eq!(status, expected, "{path} {option}");
             lines.push(format!("{path} {option}: {status:?} {}", recorder.end_run()));
         }
     }
@@ -104,6 +107,12 @@ fn exhaustive_stored_journals_resume_and_cancel_as_recorded() {
         for option in ["resume", "retry", "cancel", "undo"] {
             let status =
                 deploying::run_stored(&files::read(&format!("tests/compat/{path}")), option, &mut recorder);
+            // A deployment may stop again for the reason that its journal records.
+            let expected: &[StepStatus] = match option {
+                "cancel" | "undo" => &[StepStatus::Cancelled],
+                _ => &[StepStatus::Done, StepStatus::Stopped],
+            };
+            assert!(expected.contains(&status), "{path} {option}: {status:?}");
             lines.push(format!("{path} {option}: {status:?} {}", recorder.end_run()));
         }
     }
