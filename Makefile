@@ -109,14 +109,14 @@ public-api:
 	cargo run -q -p podstripe-public-api -- --write
 
 # The tests that need only Rust, Python and Node, on development builds.
-.PHONY: test test-rust test-python test-js test-vectors test-parity test-exhaustive
+.PHONY: test test-rust test-python test-js test-vectors test-parity test-promised test-exhaustive
 
 # Cargo builds one thing at a time. So pip runs while it compiles the core, and the Python tests while it compiles the rest.
 test:
 	@tools/need rust python node
 	$(MAKE) $(IN_PARALLEL) $(VENV)/test.group $(BUILT)/conformance
 	$(MAKE) --no-print-directory python
-	$(MAKE) $(IN_PARALLEL) js test-python test-rust test-js test-parity test-vectors
+	$(MAKE) $(IN_PARALLEL) js test-python test-rust test-js test-parity test-promised test-vectors
 
 test-rust:
 	@tools/need rust
@@ -132,6 +132,10 @@ test-js: js
 PARITY := tests/parity tests/matrix tests/verdicts
 test-parity: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m "not (exhaustive or slow)" $(PARITY)
+
+# The programs of the 0.7 manual. `make test-readme` has those that need a compiler or a type checker.
+test-promised: $(VENV)/test.group python js
+	$(BIN)/pytest -q -n auto -m "not compiled" tests/readme/test_promised.py
 
 # The matrices and large inputs that `make test` leaves out. Only those of the Python package have timeouts.
 .PHONY: test-exhaustive-rust test-exhaustive-python test-exhaustive-parity

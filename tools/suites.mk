@@ -107,7 +107,8 @@ test-jvm: jvm
 test-fleet: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/pytest -q -m "integration$(if $(MARKS), and ($(MARKS)))" bindings-python/tests
 
-test-readme: $(VENV)/test.group python js go jvm
+test-readme: $(VENV)/test.group python js go jvm $(BUILT)/wasm-release
+	tools/npm-install tests/packaging/npm
 	$(BIN)/pytest -q tests/readme
 
 test-packages: test-other-packages test-npm-packages

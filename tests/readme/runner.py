@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -26,7 +27,7 @@ CLUSTER = [
     ROOT / "examples/data" / name
     for name in ("kafka-4.4/list-endpoints.txt", "plan-costs/pods.json", "kafka-4.4/describe.txt")
 ]
-# What stands around a few lines of Go or Java.
+# What stands around a few lines of Go, Java or Rust.
 GO = """package main
 
 import (
@@ -49,6 +50,14 @@ final class Main {{
 {}  }}
 }}
 """
+RUST = """fn main() {{
+    (|| {{
+{}    }})()
+    .unwrap();
+}}
+"""
+# With these features, Cargo reuses the core of the other development builds.
+CARGO_BUILD = ("cargo", "build", "-q", "-p", "podstripe-example", "-p", "podstripe-features")
 
 
 def run(*command: str | Path, folder: Path = ROOT) -> subprocess.CompletedProcess[str]:
@@ -71,8 +80,7 @@ def run_program(name: str, folder: Path = ROOT) -> subprocess.CompletedProcess[s
         case ".java":
             return run_java(program, *CLUSTER)
         case _:
-            # With these features, Cargo reuses the core of the other development builds.
-            run("cargo", "build", "-q", "-p", "podstripe-example", "-p", "podstripe-features").check_returncode()
+            run(*CARGO_BUILD).check_returncode()
             return run(ROOT / os.environ.get("CARGO_TARGET_DIR", "target") / "debug/podstripe-example", folder=folder)
 
 
@@ -81,8 +89,23 @@ def run_java(program: Path, *arguments: Path) -> subprocess.CompletedProcess[str
     return run("java", "-cp", ROOT / "target/jvm/*", program, *arguments)
 
 
+def run_rust(program: Path) -> subprocess.CompletedProcess[str]:
+    """Compile a program of one file against the development build of the crates, and run it."""
+    built = run(*CARGO_BUILD, "--message-format=json")
+    built.check_returncode()
+    options = []
+    for message in map(json.loads, built.stdout.splitlines()):
+        for file in map(Path, message.get("filenames", ())):
+            options.append(f"-Ldependency={file.parent}")
+            if file.suffix == ".rlib" and message["target"]["name"] in ("podstripe", "podstripe_placement"):
+                options.append(f"--extern={message['target']['name']}={file}")
+    compiled = run("rustc", "--edition=2024", *dict.fromkeys(options), program, "-o", program.with_suffix(""))
+    return compiled if compiled.returncode else run(program.with_suffix(""))
+
+
 def run_lines(language: str, code: str, folder: Path) -> subprocess.CompletedProcess[str]:
-    """Run a few lines of a page."""
+    """Run a few lines of a page, or a whole program."""
+    is_whole = re.search(r"\b(func|void|fn) main\(", code) is not None
     match language:
         case "sh":
             return terminal.run(code, folder)
@@ -95,12 +118,16 @@ def run_lines(language: str, code: str, folder: Path) -> subprocess.CompletedPro
             for name in ("go.mod", "go.sum"):
                 text = (ROOT / "examples/go" / name).read_text(encoding="utf-8")
                 (module / name).write_text(text.replace("../..", str(ROOT)), encoding="utf-8")
-            (module / "main.go").write_text(GO.format(code), encoding="utf-8")
-            return run(ROOT / "tools/go", "run", ".", folder=module)
+            (module / "main.go").write_text(code if is_whole else GO.format(code), encoding="utf-8")
+            return run(ROOT / "tools/go", "run", ".", *CLUSTER, folder=module)
         case "java":
             program = folder / "Main.java"
-            program.write_text(JAVA.format(code), encoding="utf-8")
-            return run_java(program)
+            program.write_text(code if is_whole else JAVA.format(code), encoding="utf-8")
+            return run_java(program, *CLUSTER)
+        case "rust":
+            program = folder / "main.rs"
+            program.write_text(code if is_whole else RUST.format(code), encoding="utf-8")
+            return run_rust(program)
         case _:
             return run("python", "-c", code, folder=folder)
 
