@@ -24,6 +24,7 @@ import type {
   BalanceLeadersRequest,
   BatchesRequest,
   BlastRadiusRequest,
+  CanRestartRequest,
   CompareOptions,
   CompareRequest,
   ConvertOptions,
@@ -106,6 +107,7 @@ import type {
   Recommendation,
   RecommendedChoice,
   ReplicaRow,
+  RestartCheck,
   Results,
   Rollout,
   Snapshot,
@@ -449,6 +451,8 @@ export interface Cluster {
   /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
   rollout(options?: Short<OptionsOf<RolloutRequest>>): Rollout;
   rollout(options?: OptionsOf<RolloutRequest>): Rollout;
+  /** Returns whether a broker may be stopped now. Read `allowed`, and `reason` if it is false. */
+  canRestart(broker: number, options?: Omit<OptionsOf<CanRestartRequest>, "broker">): RestartCheck;
   /** Compares the exposure and cost of canary intervals, pod sizes and plans. */
   compare(choices: readonly Choice[], options?: OptionsOf<CompareOptions>): Comparison;
   /** Finds replicas on disk that are unknown to the controller (KIP-550). */
@@ -875,6 +879,13 @@ export function blastRadius(request: BlastRadiusRequest): BlastRadius;
 export function rollout(request: RolloutRequest): Rollout;
 
 /**
+ * Returns whether a broker may be stopped now, by the rules of {@link rollout}. It may not while another broker is down
+ * or catching up, while a deployment is unfinished, or if a fact is missing.
+ * @group Reports
+ */
+export function canRestart(request: CanRestartRequest): RestartCheck;
+
+/**
  * Merges several inputs into one cluster, field by field. Inputs that agree give the same result in any order.
  * @group Files
  */
@@ -1032,6 +1043,8 @@ export interface ProbeThresholds {
  *
  * It judges the `samples` of your own client, and your readings of the applications' `offsets`. Readings up to
  * `deployedMillis` are the baseline.
+ *
+ * Only `podstripe-node` has this call. The WebAssembly of `podstripe` throws.
  * @group Your own driver
  */
 export function probeVerdict(request: ProbeVerdictRequest): ProbeVerdict;
@@ -1049,6 +1062,8 @@ export function probeVerdict(request: ProbeVerdictRequest): ProbeVerdict;
  *   inherited ones as `topicDefaults`. Pass `topicOverrides` as for {@link applyStep}. The snapshots need the topic
  *   configs `cleanup.policy`, `retention.ms`, `retention.bytes`, `segment.bytes`, `remote.storage.enable` and
  *   `confluent.tier.enable`.
+ *
+ * Only `podstripe-node` has this call. The WebAssembly of `podstripe` throws.
  * @group Your own driver
  */
 export function probeStep(request: ProbeStepRequest): ProbeStep;
@@ -1068,6 +1083,8 @@ export interface BrokerHost {
  *
  * If the driver cannot read the cluster, it passes a snapshot without brokers whose `unknown` says why, so that an undo
  * can still run.
+ *
+ * Only `podstripe-node` has this call. The WebAssembly of `podstripe` throws.
  * @group Your own driver
  */
 export function deployStep(request: DeployStepRequest): DeployStep;

@@ -99,7 +99,10 @@ export interface ApplyStepRequest {
   plan?: string | object | null;
   /** The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would reject. */
   failures?: readonly ActionFailure[] | null;
-  /** The replication throttle in bytes per second. */
+  /**
+   * The replication throttle in bytes per second. Defaults to that of the journal or the plan, or else to
+   * `defaultThrottle`.
+   */
   throttle?: Wide | null;
   /** The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if they are small. */
   maxMovesPerBroker?: number | null;
@@ -115,7 +118,7 @@ export interface ApplyStepRequest {
   allowBlockedWrites?: boolean | null;
   /** Whether to remove, at the end, all throttles that no reassignment uses. The plan is then optional. */
   clearThrottles?: boolean | null;
-  /** Whether to drop the throttle of the journal. */
+  /** Whether to copy without a throttle. */
   unthrottled?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -148,6 +151,14 @@ export interface ApplyStepRequest {
   topicOverrides?: Readonly<Record<string, readonly string[]>> | null;
   /** The `writeRates` of an earlier snapshot. With them, the throttle is checked, and busy partitions take turns. */
   writeRates?: readonly TopicWriteRates[] | null;
+  /** The throttle of a run that has no other, which it raises where the writes need more. Defaults to 100 MB/s. */
+  defaultThrottle?: Wide | null;
+  /** Whether the plan may leave partitions in fewer racks than before. */
+  allowFewerRacks?: boolean | null;
+  /** Whether the plan may make a broker the leader that a deployment has put in doubt. */
+  allowSuspectLeaders?: boolean | null;
+  /** Whether the cluster has no rule topic in use, and the driver can create the one in the step's `ruleTopic`. */
+  createsRuleTopic?: boolean | null;
 }
 
 export interface AssignPartitionsRequest {
@@ -257,16 +268,21 @@ export interface BatchesRequest {
    * an error.
    */
   maxDiskPercent?: number | null;
-  /** The replication throttle in bytes per second. With replica sizes, it gives each batch a duration. */
+  /** The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s. */
   throttle?: Wide | null;
   /** The maximum number of partitions in a batch. */
   maxPartitions?: number | null;
-  /** The maximum number of replicas that a broker receives in a batch, and that it sends. */
+  /**
+   * The maximum number of replicas that a broker receives in a batch, and that it sends. If no limit is given, it
+   * is 5, or more if they are small.
+   */
   maxMovesPerBroker?: number | null;
   /** The maximum number of bytes that a batch copies. Needs replica sizes. */
   maxBytes?: Wide | null;
   /** Whether the partitions that a rule confines to a pod come first or last. */
   isolated?: "first" | "last" | null;
+  /** Whether the batches run without a throttle. */
+  unthrottled?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */
@@ -312,6 +328,29 @@ export interface BlastRadiusRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+}
+
+export interface CanRestartRequest {
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
+  brokers: BrokersLike;
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
+  current: CurrentLike;
+  /** The broker to stop. */
+  broker: number;
+  /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
+  minInsyncReplicas?: number | null;
+  /**
+   * The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+   * describe`. Defaults to those of a snapshot.
+   */
+  voters?: readonly number[] | string | null;
+  /** The number of in-sync replicas to keep above the minimum. */
+  margin?: number | null;
+  /** Whether to allow a restart that is unsafe even on a healthy cluster, as with a replication factor of 1. */
+  allowDowntime?: boolean | null;
 }
 
 export interface CompareOptions {
@@ -455,7 +494,7 @@ export interface DeployStepRequest {
   samples?: readonly ProbeSample[] | null;
   /** The limits of the probe's verdict. */
   thresholds?: ProbeThresholds | null;
-  /** Why the driver cannot run the probe. This becomes a warning. */
+  /** Why the driver cannot run the probe. The deployment is then rejected. */
   probeProblem?: string | null;
   /** Whether the driver has a command that confirms a broker's build. */
   hasVerify?: boolean | null;
@@ -512,6 +551,14 @@ export interface DeployStepRequest {
   leaderCanary?: boolean | null;
   /** The broker of the leader canary. This implies `leaderCanary`. */
   leaderCanaryBroker?: number | null;
+  /** Whether the cluster has no rule topic in use, and the driver can create the one in the step's `ruleTopic`. */
+  createsRuleTopic?: boolean | null;
+  /** Why the driver cannot create the rule topic. The deployment is then rejected. */
+  ruleTopicProblem?: string | null;
+  /** The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster. */
+  address?: string | null;
+  /** Whether an undo may start although the cluster cannot be read, and the journal has not recorded `address`. */
+  allowUnseenCluster?: boolean | null;
 }
 
 export interface DiffOptions {
@@ -777,6 +824,8 @@ export interface LeaseStepRequest {
   release?: boolean | null;
   /** The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release. */
   demotions?: string | null;
+  /** Whether the run has just created the topic. It then records that there is no rule. */
+  isNewTopic?: boolean | null;
 }
 
 export interface LoadOptions {
@@ -1165,7 +1214,7 @@ export interface ReassignRequest {
   rackAware?: boolean | null;
   /** Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders. */
   bytesOnly?: boolean | null;
-  /** The replication throttle in bytes per second. It changes no move, and is only checked against the write rates. */
+  /** The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move. */
   throttle?: Wide | null;
 }
 
@@ -1245,8 +1294,8 @@ export interface RolloutRequest {
    */
   voters?: readonly number[] | string | null;
   /**
-   * With "exact", the default, every partition keeps its minimum ISR. With "strict", no two brokers in a step share
-   * a partition.
+   * With "strict", the default, no two brokers in a step share a partition. With "exact", they may if it keeps its
+   * minimum ISR, which can be a single replica.
    */
   rule?: "exact" | "strict" | null;
   /** The number of in-sync replicas to keep above the minimum. */
@@ -1255,10 +1304,7 @@ export interface RolloutRequest {
   atOnce?: number | null;
   /** The pods to deploy first, in order. */
   podOrder?: readonly string[] | null;
-  /**
-   * The active controller's broker, which comes last. Defaults to the quorum's leader, unless that is a canary
-   * broker.
-   */
+  /** The active controller's broker, which comes last, or last in the canary pod. Defaults to the quorum's leader. */
   controller?: number | null;
   /** Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication factor of 1. */
   allowDowntime?: boolean | null;
@@ -1299,10 +1345,7 @@ export interface RulesOptions {
 }
 
 export interface SavePlanRequest {
-  /**
-   * A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no current
-   * topics.
-   */
+  /** A plan, the result of a planner, or a result of `place`, which needs no current topics. */
   plan: string | object;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;

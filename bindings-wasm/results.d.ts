@@ -197,6 +197,7 @@ export type FindingCode =
   | "KEPT_REPLICA_UNAVAILABLE"
   | "LEADERS_NOT_PREFERRED"
   | "LEADER_SKEW"
+  | "LEASE_UNAVAILABLE"
   | "LEAVES_POD"
   | "LIMIT_REACHED"
   | "LIMIT_TOO_LOW"
@@ -273,6 +274,7 @@ export type FindingCode =
   | "SIZES_UNKNOWN"
   | "SUSPECT_BROKER"
   | "THROTTLE_LEFT_BEHIND"
+  | "THROTTLE_RAISED"
   | "THROTTLE_TOO_LOW"
   | "TIERED_FOLLOWERS"
   | "TOO_FEW_BROKERS"
@@ -387,7 +389,7 @@ export interface Results {
   rebalance: Reassigned;
   batches: Batches;
   rollback: {
-    /** The plan that restores the current assignment, including log directories if known. */
+    /** The plan that restores the assignment from before the plan, including log directories if known. */
     plan: Plan;
     /** Notes about the result. */
     notes: Note[];
@@ -414,6 +416,7 @@ export interface Results {
   compare: Comparison;
   recommend: Recommendation;
   rollout: Rollout;
+  canRestart: RestartCheck;
   blastRadius: BlastRadius;
   explain: Explanation;
   impact: Impact;
@@ -459,7 +462,7 @@ export interface PartitionMetadata {
 }
 /** The state of a cluster as one document. A part that was not read is absent. */
 export interface Snapshot {
-  /** The format version: 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
+  /** The format version: 6 if the cluster records an unfinished deployment, 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
   podstripeSnapshot: 1;
   /** The cluster id. */
   clusterId?: string;
@@ -567,6 +570,8 @@ export interface Published {
   demoted?: number[];
   /** The brokers that a held or failed deployment keeps from leading, by id. */
   suspects?: Suspect[];
+  /** The deployments that have begun and not ended, whether or not they are running now. */
+  deployments?: UnfinishedDeployment[];
 }
 /** A broker that a held or failed deployment keeps from leading. */
 export interface Suspect {
@@ -576,6 +581,15 @@ export interface Suspect {
   build: string;
   /** The id of the deployment's journal. */
   journal: string;
+}
+/** A deployment that has begun and not ended. */
+export interface UnfinishedDeployment {
+  /** Its leader canary, or else one of its brokers. */
+  broker: number;
+  /** The id of its journal. */
+  journal: string;
+  /** Whether the broker is a leader canary that must not lead any more partitions yet. */
+  restricted: boolean;
 }
 /** A broker. */
 export interface Broker {
@@ -1222,6 +1236,8 @@ export interface Plan {
     /** The log directory of each replica, or "any". `null` if the input has no directories. */
     log_dirs?: string[];
   }[];
+  /** The starting state, goal and throttle of a plan that podstripe has made, as an opaque text. Keep it with the partitions. Kafka's tools ignore it. */
+  podstripeOrigin?: string;
 }
 /** The log directories reported by brokers, and the replicas in them. `dirs` names every directory that occurs in `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`. */
 export interface ParsedLogDirs {
@@ -1379,7 +1395,7 @@ export interface Reassigned {
   counts: Counts;
   /** Unreachable goals, skipped partitions, and everything that `validate` reports for the plan. */
   findings: Finding[];
-  /** The partitions that change, by topic and partition. */
+  /** The partitions that change, by topic and partition. It remembers its starting state, goal and throttle. */
   plan: Plan;
   /** The plan that restores the current assignment of these partitions. */
   rollback: Plan;
@@ -1412,7 +1428,7 @@ export interface Reassigned {
   progress?: BalanceStep[];
   /** One row per partition of the plan, for tables and data frames. */
   moves: PartitionMove[];
-  /** The brokers or the replication factor that were asked for, or `null` if the planner takes neither. It travels only with the whole result, so pass that to `after`, `validate` and `savePlan`. */
+  /** The brokers or the replication factor that were asked for, or `null` if the planner takes neither. */
   goal?: PlanGoal;
   /** What the plan changes, costs and risks, in words. */
   overview: Overview;
@@ -1556,6 +1572,10 @@ export interface Batches {
   disks: BrokerDisk[];
   /** The batches in words: their number, size and time. */
   overview: Overview;
+  /** The throttle to execute each batch with, in bytes per second, or `null` if there is none. */
+  throttle: string | null;
+  /** `throttle` as a number, or `null` beyond 2^53 - 1. */
+  throttleNumber: SafeInteger;
 }
 /** The differences between two assignments. */
 export interface Diff {
@@ -2249,6 +2269,27 @@ export interface Rollout {
   overview: Overview;
   /** The broker of the first step and the partitions that it leads, if a leader canary was asked for. */
   leaderCanary?: LeaderCanary;
+}
+/** Whether a broker may be stopped now. */
+export interface RestartCheck {
+  /** The broker. */
+  broker: number;
+  /** Whether it may be stopped now. */
+  allowed: boolean;
+  /** Why it may not, or `null` if it may. */
+  reason: string | null;
+  /** The overall result: fine if the restart is allowed. */
+  verdict: "fine" | "findings";
+  /** The number of findings of each severity. */
+  counts: Counts;
+  /** All reasons against the restart. */
+  findings: Finding[];
+  /** Checks that were skipped because of missing input. */
+  notChecked: NotChecked[];
+  /** Notes about the input. */
+  notes: Note[];
+  /** The answer in words. */
+  overview: Overview;
 }
 /** The blast radius of the selected brokers, and of every pod and rack. */
 export interface BlastRadius {
@@ -3060,7 +3101,7 @@ export interface ApplyStep {
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
   counts: Counts;
-  /** Before a run, the findings from validating the plan. After it, what was left undone. */
+  /** Before a run, the findings from validating the plan. During it, a throttle that was just raised. After it, what was left undone. */
   findings: Finding[];
   /** The causes of the findings, most harmful first. */
   causes: Cause[];
@@ -3080,6 +3121,12 @@ export interface ApplyStep {
   isCreation?: boolean;
   /** If set, read this from the brokers, and repeat the call with the answers added to `inspections`. Store nothing. */
   inspecting?: InspectionWork;
+  /** With the status `confirm`, the throttle that the run starts with, in bytes per second. `null` if it has none. */
+  throttle?: string;
+  /** `throttle` as a number, or `null` beyond 2^53 - 1. */
+  throttleNumber?: SafeInteger;
+  /** With the status `confirm`, the rule topic to create before the `records` are written. */
+  ruleTopic?: RuleTopicSetup;
 }
 /** A change to the cluster, or a command to start. */
 export interface ClusterAction {
@@ -3182,6 +3229,17 @@ export interface PartitionToInspect {
   /** If set, also ask the leader for its first record with this timestamp or a later one. */
   sinceMillis?: number;
 }
+/** The changes that make the rule topic ready for its first record. */
+export interface RuleTopicSetup {
+  /** The action that creates the topic, if it does not exist. */
+  creation: ClusterAction | null;
+  /** The reassignments that replicate an existing topic outside the isolated pods. */
+  moves: ClusterAction[];
+  /** The configs of the topic. Without a `creation`, set them on the existing topic once the `moves` have finished. */
+  topicConfigs: Record<string, string>;
+  /** The names of the `topicConfigs` that the records depend on. Leave out any other that the cluster rejects. */
+  requiredConfigs: string[];
+}
 /** The next step of a deployment. */
 export interface DeployStep {
   /** The status of the deployment. It is `confirm` before the first restart, and again after the soak. */
@@ -3256,12 +3314,14 @@ export interface DeployStep {
   comparison?: BrokerComparison;
   /** The brokers that are kept from leading, or `null` if there are none or that is still in progress. */
   handBack?: HandBack;
-  /** Which brokers other plans must not let lead. Pass this text to `leaseStep`, which records them in the cluster. */
+  /** Whether the deployment is unfinished, and which brokers other plans must not let lead. Pass this text to `leaseStep`, which records it in the cluster. */
   demotions?: string;
   /** The leader canary, in the first step. It comes once more before the first restart, chosen by the measured traffic. */
   leaderCanary?: LeaderCanary;
   /** Whether the replica lists are reordered for a leader canary that still waits for its usual share. */
   isRestricted?: boolean;
+  /** In a driver's first call, the rule topic to create once the user has agreed. Then take the lease, and call again. */
+  ruleTopic?: RuleTopicSetup;
 }
 /** What a driver must do to collect samples. */
 export interface ProbeWork {

@@ -8,7 +8,7 @@ const KB = 1024;
 const SHOWN = 20;
 /** Kilobytes, gzipped. The element's test limits the blast radius module together with the element's script. */
 const LIMITS = {
-  podstripe: 1300,
+  podstripe: 1200,
   "create/podstripe_create": 475,
   "place/podstripe_place": 100,
   "blast-radius/podstripe_blast_radius": Infinity,

@@ -32,6 +32,7 @@ export const {
   compare,
   recommend,
   rollout,
+  canRestart,
   blastRadius,
   explain,
   impact,

@@ -27,9 +27,9 @@ pub(crate) fn value_of(object: &Bound<'_, PyAny>) -> PyResult<Value> {
     convert(object, false)
 }
 
-/// Converts an argument of the core function `name`. Only `savePlan` reads the rollback of a planner's result.
+/// Converts an argument of the core function `name`. Only two read the rollback of a planner's result.
 pub(crate) fn argument_of(name: &str, object: &Bound<'_, PyAny>) -> PyResult<Value> {
-    convert(object, name == "savePlan")
+    convert(object, matches!(name, "savePlan" | "applyStep"))
 }
 
 fn convert(object: &Bound<'_, PyAny>, keeps_rollback: bool) -> PyResult<Value> {

@@ -1,6 +1,6 @@
-//! The core's readers of YAML and of sizes.
+//! The core's readers of YAML, sizes and journals.
 
-use podstripe::{formats, value};
+use podstripe::{execute::ApplyJournal, formats, value};
 use pyo3::prelude::*;
 
 use crate::errors::guarded;
@@ -15,4 +15,10 @@ pub(crate) fn yaml_as_json(py: Python<'_>, source: &str, text: &str) -> PyResult
 #[pyfunction]
 pub(crate) fn parse_size(text: &str) -> Option<i64> {
     value::parse_size(text)
+}
+
+/// Returns whether a text is the journal of a run of `apply` that has not ended.
+#[pyfunction]
+pub(crate) fn is_unfinished(journal: &str) -> bool {
+    ApplyJournal::from_text(journal).is_ok_and(|journal| journal.is_unfinished())
 }

@@ -25,8 +25,8 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
  */
 export function argumentsText(values, name, isForWorker = false) {
   const writer = new Writer(TEXT, isForWorker);
-  // Only savePlan reads the rollback of a planner's result.
-  const unread = name === "savePlan" ? UNREAD : [...UNREAD, "rollback"];
+  // Only these read the rollback of a planner's result.
+  const unread = name === "savePlan" || name === "applyStep" ? UNREAD : [...UNREAD, "rollback"];
   return [`[${values.map((value) => writer.value(withoutUnreadParts(value, unread), 0)).join()}]`, writer.texts];
 }
 

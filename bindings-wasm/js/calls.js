@@ -30,6 +30,7 @@ export const CALLS = {
   compare: "data",
   recommend: "data",
   rollout: "data",
+  canRestart: "data",
   blastRadius: "data",
   explain: "data",
   impact: "data",

@@ -23,6 +23,7 @@ export const METHODS = {
   compare: ["choices"],
   recommend: [],
   rollout: [],
+  canRestart: ["broker"],
   blastRadius: [],
   explain: ["topics"],
   impact: ["plan"],

@@ -60,7 +60,7 @@ fn steps(criterion: &mut Criterion) {
     let mut snapshot = cluster();
     let state = snapshot.topics.clone().expect("it has topics");
     // Every tenth partition gets a new replica.
-    let mut plan = Plan { entries: state.to_plan().entries.into_iter().step_by(10).collect() };
+    let mut plan = Plan::new(state.to_plan().entries.into_iter().step_by(10).collect());
     plan.entries.iter_mut().for_each(|entry| entry.replicas[2] = (entry.replicas[2] + 3) % BROKERS);
     let mut applying = ApplyRequest::new(snapshot.clone(), 0);
     (applying.plan, applying.throttle) = (SavedPlan::new(plan).ok(), Some(50_000_000));

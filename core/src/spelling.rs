@@ -127,6 +127,12 @@ const PHRASES: &[[&str; 3]] = &[
         // The command has no what-if.
         "",
     ],
+    ["Or set unthrottled to copy", "Or pass unthrottled=True to copy", "Or pass --throttle none to copy"],
+    [
+        "or set allowUnseenCluster to undo",
+        "or pass allow_unseen_cluster=True to undo",
+        "or pass --yes to undo",
+    ],
     ["run balanceLeaders first", "run balance_leaders first", "run balance-leaders first"],
     [
         "run balanceLeaders with brokerIds",

@@ -50,7 +50,7 @@ async function answer(request) {
   // The page sends only the form. Its preview may be out of date, and a user could change it.
   const form = Object(await json(request));
   const placed = placeTopic(await load(admin, { parts }), form);
-  const { ok, topics } = await create(admin, placed);
+  const { ok, topics } = await create(admin, placed, { throwErrors: false });
   return ok ? [201, placed] : [409, { error: topics[0].error }];
 }
 

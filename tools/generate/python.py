@@ -58,6 +58,7 @@ BASES = {
     "Overview": "_Text",
     "Plan": "_PlanExports",
     "Remedy": "_SnakeCaseCall",
+    "RestartCheck": "_Permission",
     "SetRadius": "Radius",
     "Share": "_Fraction",
     **dict.fromkeys(("Batch", "Reassigned", "Rollback"), "WithPlan"),
@@ -82,7 +83,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal
 from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
-from .._mixins import WithPlan, _Fraction, _PlanExports, _SnakeCaseCall, _Text, _WithProposed
+from .._mixins import WithPlan, _Fraction, _Permission, _PlanExports, _SnakeCaseCall, _Text, _WithProposed
 from .._pickles import with_added_fields
 from .._types import UNKNOWN, Broker, Counts, Exemptions, Group, Rule, Unknown
 """

@@ -6,6 +6,7 @@ from ._calls import (
     balance_leaders as balance_leaders,
     batches as batches,
     blast_radius as blast_radius,
+    can_restart as can_restart,
     change_replication_factor as change_replication_factor,
     compare as compare,
     create_step as create_step,
@@ -163,6 +164,7 @@ from ._results.common import (
     Remedy as Remedy,
     RolloutStep as RolloutStep,
     RuleRecord as RuleRecord,
+    RuleTopicSetup as RuleTopicSetup,
     Settings as Settings,
     Share as Share,
     Suspect as Suspect,
@@ -172,6 +174,7 @@ from ._results.common import (
     TrafficProblem as TrafficProblem,
     TrafficVerdict as TrafficVerdict,
     TrafficWork as TrafficWork,
+    UnfinishedDeployment as UnfinishedDeployment,
     WatchedTopic as WatchedTopic,
     WhatIf as WhatIf,
 )
@@ -277,6 +280,7 @@ from ._results.recommendation import (
     RecommendedChoice as RecommendedChoice,
 )
 from ._results.replica_row import ReplicaRow as ReplicaRow
+from ._results.restart_check import RestartCheck as RestartCheck
 from ._results.rollback import Rollback as Rollback
 from ._results.rollout import Rollout as Rollout, WaitingBroker as WaitingBroker
 from ._results.strays import (

@@ -46,6 +46,7 @@ if TYPE_CHECKING:
     from ._results.recommendation import (
         Recommendation,
     )
+    from ._results.restart_check import RestartCheck
     from ._results.rollback import Rollback
     from ._results.rollout import Rollout
     from ._results.strays import Strays
@@ -402,8 +403,7 @@ def isolate(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
-        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-            write rates.
+        throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 2 else "stable"} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -475,8 +475,7 @@ def drain(
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
-        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-            write rates.
+        throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -547,8 +546,7 @@ def fill(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
-        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-            write rates.
+        throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
     >>> rows = [{"partition": at, "replicas": [at % 2 + 1]} for at in range(6)]
@@ -613,8 +611,7 @@ def fix(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
-        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-            write rates.
+        throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> fix(brokers, [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]).plan.partitions[0].replicas
@@ -679,8 +676,7 @@ def change_replication_factor(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
-        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-            write rates.
+        throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]
@@ -799,8 +795,7 @@ def rebalance(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
-        throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-            write rates.
+        throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(4)]}]
     >>> [step.percent_above_mean for step in rebalance([{"id": 1}, {"id": 2}], current).progress]
@@ -825,13 +820,15 @@ def batches(
     max_moves_per_broker: int | None = None,
     max_bytes: int | str | None = None,
     isolated: Literal["first", "last"] | None = None,
+    unthrottled: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
 ) -> Batches:
     """Validate any plan and split it into sequential batches, each with a rollback plan.
 
-    Where capacities are known, space is freed before it is filled, and no batch passes `max_disk_percent` unreported.
+    Without limits, the batches have the pace and the throttle of `apply`. Where capacities are known, space is freed
+    before it is filled, and no batch passes `max_disk_percent` unreported.
 
     Args:
         plan: The plan, as text in any format, as data, or as the result of a planner.
@@ -846,11 +843,13 @@ def batches(
             snapshot.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
-        throttle: The replication throttle in bytes per second. With replica sizes, it gives each batch a duration.
+        throttle: The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s.
         max_partitions: The maximum number of partitions in a batch.
-        max_moves_per_broker: The maximum number of replicas that a broker receives in a batch, and that it sends.
+        max_moves_per_broker: The maximum number of replicas that a broker receives in a batch, and that it sends. If no
+            limit is given, it is 5, or more if they are small.
         max_bytes: The maximum number of bytes that a batch copies. Needs replica sizes.
         isolated: Whether the partitions that a rule confines to a pod come first or last.
+        unthrottled: Whether the batches run without a throttle.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1212,9 +1211,10 @@ def rollout(
 ) -> Rollout:
     """Order brokers for a deployment: canary pod first, each pod in groups that can restart together.
 
-    No step takes a partition offline or below its minimum ISR plus `margin`, and a majority of the quorum keeps
-    running. Broken isolation and a quorum that depends on the canary pod are warnings. With `leader_canary`, one broker
-    comes first, and the result has the partitions that it leads during the soak.
+    No step stops two replicas of a partition, or takes it below its minimum ISR plus `margin`. A majority of the quorum
+    keeps running, and the active controller comes last. Broken isolation and a quorum that depends on the canary pod
+    are warnings. With `leader_canary`, one broker comes first, and the result has the partitions that it leads during
+    the soak.
 
     Args:
         brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
@@ -1223,13 +1223,13 @@ def rollout(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
             describe`. Defaults to those of a snapshot.
-        rule: With "exact", the default, every partition keeps its minimum ISR. With "strict", no two brokers in a step
-            share a partition.
+        rule: With "strict", the default, no two brokers in a step share a partition. With "exact", they may if it keeps
+            its minimum ISR, which can be a single replica.
         margin: The number of in-sync replicas to keep above the minimum.
         at_once: The maximum number of brokers that are down at once.
         pod_order: The pods to deploy first, in order.
-        controller: The active controller's broker, which comes last. Defaults to the quorum's leader, unless that is a
-            canary broker.
+        controller: The active controller's broker, which comes last, or last in the canary pod. Defaults to the
+            quorum's leader.
         allow_downtime: Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication
             factor of 1.
         max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod. More is an
@@ -1249,6 +1249,41 @@ def rollout(
     [(1, 4), (2,), (3,)]
     """
     result: Rollout = call("rollout", locals())
+    return result
+
+
+def can_restart(
+    brokers: BrokersLike,
+    current: CurrentLike,
+    broker: int,
+    *,
+    min_insync_replicas: int | None = None,
+    voters: Sequence[int] | TextLike | None = None,
+    margin: int | None = None,
+    allow_downtime: bool | None = None,
+) -> RestartCheck:
+    """Return whether a broker may be stopped now, by the rules of `rollout`. The result is true if it may.
+
+    It may not while another broker is down or catching up, while a deployment is unfinished, or if a fact is missing.
+
+    Args:
+        brokers: The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot
+            or kcat's metadata.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
+        broker: The broker to stop.
+        min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+        voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+            describe`. Defaults to those of a snapshot.
+        margin: The number of in-sync replicas to keep above the minimum.
+        allow_downtime: Whether to allow a restart that is unsafe even on a healthy cluster, as with a replication
+            factor of 1.
+
+    >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
+    >>> rows = [{"partition": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2]}]
+    >>> can_restart(brokers, [{"name": "t", "partitions": rows}], 1, min_insync_replicas=2).reason
+    'broker 3 is still catching up'
+    """
+    result: RestartCheck = call("canRestart", locals())
     return result
 
 
@@ -1481,13 +1516,12 @@ def topic_hashes(brokers: BrokersLike, current: CurrentLike, *, groups: GroupsLi
 
 
 def save_plan(current: CurrentLike | None, plan: PlanLike) -> str:
-    """Return a plan with its starting state as JSON, so that `apply` can detect that it is stale.
+    """Return a plan with its starting state, goal and throttle as JSON, for `apply`.
 
     A snapshot also supplies the cluster's id. A result of `place` becomes a plan that creates its partitions.
 
     Args:
-        plan: A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no current
-            topics.
+        plan: A plan, the result of a planner, or a result of `place`, which needs no current topics.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
 
     >>> rows = [{"topic": "t", "partition": 0, "replicas": [3, 2]}]
@@ -1529,6 +1563,10 @@ def apply_step(
     demoted: IdsLike | None = None,
     topic_overrides: Mapping[str, Sequence[str]] | None = None,
     write_rates: Sequence[Mapping[str, Any]] | None = None,
+    default_throttle: int | str | None = None,
+    allow_fewer_racks: bool | None = None,
+    allow_suspect_leaders: bool | None = None,
+    creates_rule_topic: bool | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -1540,8 +1578,8 @@ def apply_step(
     2. Call this function with the snapshot, the time and the stored `journal`. The first call also has `first`, the
     `plan` and an empty `inspections`. While its result has `inspecting`, add the answers and repeat that call.
 
-    3. If the `status` is `confirm`, ask the user, and store the `rollback`. If the cluster has a rule topic, hold the
-    lease with `lease_step`, and write the `records`.
+    3. If the `status` is `confirm`, ask the user, and store the `rollback`. Create the step's `rule_topic`, if it has
+    one. If the cluster then has a rule topic, hold the lease with `lease_step`, and write the `records`.
 
     4. Store the `journal`. Stop unless the `status` is `confirm`, `running` or `waiting`.
 
@@ -1559,7 +1597,8 @@ def apply_step(
         plan: In a driver's first call: a saved plan, a result of `place`, or any other plan.
         failures: The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would
             reject.
-        throttle: The replication throttle in bytes per second.
+        throttle: The replication throttle in bytes per second. Defaults to that of the journal or the plan, or else to
+            `default_throttle`.
         max_moves_per_broker: The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if
             they are small.
         max_disk_percent: The highest allowed disk use. Defaults to 90.
@@ -1569,7 +1608,7 @@ def apply_step(
         allow_blocked_writes: Whether a move may block `acks=all` writes while it copies.
         clear_throttles: Whether to remove, at the end, all throttles that no reassignment uses. The plan is then
             optional.
-        unthrottled: Whether to drop the throttle of the journal.
+        unthrottled: Whether to copy without a throttle.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1588,6 +1627,12 @@ def apply_step(
             states. For a topic that is not listed, a retention that equals some broker's default is taken as inherited.
         write_rates: The `write_rates` of an earlier snapshot. With them, the throttle is checked, and busy partitions
             take turns.
+        default_throttle: The throttle of a run that has no other, which it raises where the writes need more. Defaults
+            to 100 MB/s.
+        allow_fewer_racks: Whether the plan may leave partitions in fewer racks than before.
+        allow_suspect_leaders: Whether the plan may make a broker the leader that a deployment has put in doubt.
+        creates_rule_topic: Whether the cluster has no rule topic in use, and the driver can create the one in the
+            step's `rule_topic`.
     """
     result: ApplyStep = call("applyStep", locals())
     return result
@@ -1642,6 +1687,10 @@ def deploy_step(
     topic_overrides: Mapping[str, Sequence[str]] | None = None,
     leader_canary: bool | None = None,
     leader_canary_broker: int | None = None,
+    creates_rule_topic: bool | None = None,
+    rule_topic_problem: str | None = None,
+    address: str | None = None,
+    allow_unseen_cluster: bool | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -1680,7 +1729,7 @@ def deploy_step(
         has_probe: Whether the driver runs the probe.
         samples: The probe's recent samples.
         thresholds: The limits of the probe's verdict.
-        probe_problem: Why the driver cannot run the probe. This becomes a warning.
+        probe_problem: Why the driver cannot run the probe. The deployment is then rejected.
         has_verify: Whether the driver has a command that confirms a broker's build.
         pause_seconds: How long to wait between two restarts.
         canary_only: Whether brokers outside the canary pod must not be restarted.
@@ -1711,6 +1760,12 @@ def deploy_step(
         leader_canary: Whether the canary is one broker that leads only canary partitions, in place of a pod. It needs
             `inspects_brokers`.
         leader_canary_broker: The broker of the leader canary. This implies `leader_canary`.
+        creates_rule_topic: Whether the cluster has no rule topic in use, and the driver can create the one in the
+            step's `rule_topic`.
+        rule_topic_problem: Why the driver cannot create the rule topic. The deployment is then rejected.
+        address: The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster.
+        allow_unseen_cluster: Whether an undo may start although the cluster cannot be read, and the journal has not
+            recorded `address`.
     """
     result: DeployStep = call("deployStep", locals())
     return result
@@ -1842,6 +1897,7 @@ def lease_step(
     take_over: bool | None = None,
     release: bool | None = None,
     demotions: str | None = None,
+    is_new_topic: bool | None = None,
 ) -> LeaseStep:
     """Return what a run must do next to take, keep or release the lease of a cluster. Changes nothing.
 
@@ -1864,6 +1920,7 @@ def lease_step(
         take_over: Whether to take the lease even from a run that is alive.
         release: Whether to give the lease up.
         demotions: The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release.
+        is_new_topic: Whether the run has just created the topic. It then records that there is no rule.
 
     >>> lease_step({"records": [], "end": 0}, 0, "4f2a").message
     'claiming the lease'

@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from ._results.recommendation import (
         Recommendation,
     )
+    from ._results.restart_check import RestartCheck
     from ._results.rollback import Rollback
     from ._results.rollout import Rollout
     from ._results.strays import Strays
@@ -339,8 +340,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
-            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-                write rates.
+            throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no
+                move.
         """
         result: Reassigned = call("isolate", locals())
         return result
@@ -400,8 +401,8 @@ class Methods(Loaded):
                 live.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
-            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-                write rates.
+            throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no
+                move.
         """
         result: Reassigned = call("drain", locals())
         return result
@@ -459,8 +460,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
-            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-                write rates.
+            throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no
+                move.
         """
         result: Reassigned = call("fill", locals())
         return result
@@ -511,8 +512,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
-            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-                write rates.
+            throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no
+                move.
         """
         result: Reassigned = call("fix", locals())
         return result
@@ -565,8 +566,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
-            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-                write rates.
+            throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no
+                move.
         """
         result: Reassigned = call("changeReplicationFactor", locals())
         return result
@@ -657,8 +658,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
-            throttle: The replication throttle in bytes per second. It changes no move, and is only checked against the
-                write rates.
+            throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no
+                move.
         """
         result: Reassigned = call("rebalance", locals())
         return result
@@ -676,14 +677,15 @@ class Methods(Loaded):
         max_moves_per_broker: int | None = None,
         max_bytes: int | str | None = None,
         isolated: Literal["first", "last"] | None = None,
+        unthrottled: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
     ) -> Batches:
         """Validate any plan and split it into sequential batches, each with a rollback plan.
 
-        Where capacities are known, space is freed before it is filled, and no batch passes `max_disk_percent`
-        unreported.
+        Without limits, the batches have the pace and the throttle of `apply`. Where capacities are known, space is
+        freed before it is filled, and no batch passes `max_disk_percent` unreported.
 
         Args:
             plan: The plan, as text in any format, as data, or as the result of a planner.
@@ -693,11 +695,13 @@ class Methods(Loaded):
                 latest known.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
-            throttle: The replication throttle in bytes per second. With replica sizes, it gives each batch a duration.
+            throttle: The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s.
             max_partitions: The maximum number of partitions in a batch.
             max_moves_per_broker: The maximum number of replicas that a broker receives in a batch, and that it sends.
+                If no limit is given, it is 5, or more if they are small.
             max_bytes: The maximum number of bytes that a batch copies. Needs replica sizes.
             isolated: Whether the partitions that a rule confines to a pod come first or last.
+            unthrottled: Whether the batches run without a throttle.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -953,19 +957,20 @@ class Methods(Loaded):
     ) -> Rollout:
         """Order brokers for a deployment: canary pod first, each pod in groups that can restart together.
 
-        No step takes a partition offline or below its minimum ISR plus `margin`, and a majority of the quorum keeps
-        running. Broken isolation and a quorum that depends on the canary pod are warnings. With `leader_canary`, one
-        broker comes first, and the result has the partitions that it leads during the soak.
+        No step stops two replicas of a partition, or takes it below its minimum ISR plus `margin`. A majority of the
+        quorum keeps running, and the active controller comes last. Broken isolation and a quorum that depends on the
+        canary pod are warnings. With `leader_canary`, one broker comes first, and the result has the partitions that it
+        leads during the soak.
 
         Args:
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            rule: With "exact", the default, every partition keeps its minimum ISR. With "strict", no two brokers in a
-                step share a partition.
+            rule: With "strict", the default, no two brokers in a step share a partition. With "exact", they may if it
+                keeps its minimum ISR, which can be a single replica.
             margin: The number of in-sync replicas to keep above the minimum.
             at_once: The maximum number of brokers that are down at once.
             pod_order: The pods to deploy first, in order.
-            controller: The active controller's broker, which comes last. Defaults to the quorum's leader, unless that
-                is a canary broker.
+            controller: The active controller's broker, which comes last, or last in the canary pod. Defaults to the
+                quorum's leader.
             allow_downtime: Whether to schedule restarts that are unsafe even on a healthy cluster, as with a
                 replication factor of 1.
             max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod. More is
@@ -979,6 +984,29 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Rollout = call("rollout", locals())
+        return result
+
+    def can_restart(
+        self,
+        broker: int,
+        *,
+        min_insync_replicas: int | None = None,
+        margin: int | None = None,
+        allow_downtime: bool | None = None,
+    ) -> RestartCheck:
+        """Return whether a broker may be stopped now, by the rules of `rollout`. The result is true if it may.
+
+        It may not while another broker is down or catching up, while a deployment is unfinished, or if a fact is
+        missing.
+
+        Args:
+            broker: The broker to stop.
+            min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+            margin: The number of in-sync replicas to keep above the minimum.
+            allow_downtime: Whether to allow a restart that is unsafe even on a healthy cluster, as with a replication
+                factor of 1.
+        """
+        result: RestartCheck = call("canRestart", locals())
         return result
 
     def blast_radius(
@@ -1144,13 +1172,12 @@ class Methods(Loaded):
         return result
 
     def save_plan(self, plan: PlanLike) -> str:
-        """Return a plan with its starting state as JSON, so that `apply` can detect that it is stale.
+        """Return a plan with its starting state, goal and throttle as JSON, for `apply`.
 
         A snapshot also supplies the cluster's id. A result of `place` becomes a plan that creates its partitions.
 
         Args:
-            plan: A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no
-                current topics.
+            plan: A plan, the result of a planner, or a result of `place`, which needs no current topics.
         """
         result: str = call("savePlan", locals())
         return result

@@ -28,6 +28,14 @@ class _Text:
         return self.text
 
 
+class _Permission:
+    __slots__ = ()
+    allowed: bool
+
+    def __bool__(self) -> bool:
+        return self.allowed
+
+
 class _SnakeCaseCall:
     __slots__ = ()
     call: str

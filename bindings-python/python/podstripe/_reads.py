@@ -11,6 +11,7 @@ READS: dict[str, dict[str, list[Literal["brokers", "log_dirs", "topics", "groups
     "audit": {"needs": ["brokers", "topics"], "uses": ["log_dirs"], "extras": []},
     "createStep": {"needs": ["brokers", "topics"], "uses": ["log_dirs"], "extras": []},
     "reassign": {"needs": ["brokers", "topics"], "uses": ["log_dirs"], "extras": []},
+    "canRestart": {"needs": ["brokers", "topics"], "uses": [], "extras": ["log_dirs"]},
     "generate": {"needs": ["brokers", "topics"], "uses": [], "extras": ["log_dirs"]},
     "recommend": {"needs": ["brokers", "topics"], "uses": [], "extras": ["log_dirs"]},
     "rollout": {"needs": ["brokers", "topics"], "uses": [], "extras": ["log_dirs"]},
@@ -60,3 +61,4 @@ RATE_CONFIGS: Final = [
 ]
 PROBES: Final = ["0-podstripe-permission-check", "Z-podstripe-permission-check"]
 PROBE_TOPIC: Final = "__podstripe_probe"
+DEFAULT_THROTTLE: Final = 100000000

@@ -29,14 +29,18 @@ export class ClusterError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{ kafkaCode?: number | undefined, findings?: import("podstripe").Finding[], cause?: unknown }} [details]
+   * @param {{
+   *   kafkaCode?: number | undefined, findings?: import("podstripe").Finding[], result?: import("./index.js").Creation,
+   *   cause?: unknown,
+   * }} [details]
    */
-  constructor(code, message, { kafkaCode, findings = [], ...options } = {}) {
+  constructor(code, message, { kafkaCode, findings = [], result, ...options } = {}) {
     super(message, options);
     this.name = "ClusterError";
     this.code = code;
     this.kafkaCode = kafkaCode;
     this.findings = findings;
+    this.result = result;
   }
 }
 

@@ -44,6 +44,8 @@ export interface CreateOptions extends ConnectionOptions {
   ignoreClusterRule?: boolean | null | undefined;
   /** Receives a message when a topic begins to wait for a quota. */
   warn?: ((message: string) => void) | null | undefined;
+  /** With `false`, `create` returns its result although a topic has failed. Check `ok` then. */
+  throwErrors?: boolean | null | undefined;
 }
 
 /** What happened to one topic. */
@@ -71,15 +73,20 @@ export interface Creation {
   throttledMillis?: number;
 }
 
-/** A request to the cluster has failed, or `create` has rejected a placement. */
+/** A request to the cluster has failed, or `create` has not created every partition. */
 export class ClusterError extends Error {
   private constructor();
-  /** For a rejected placement, the code of its first finding. Otherwise `KAFKA_ERROR`, `NO_RESPONSE` or `UNSUPPORTED_CLIENT`. */
+  /**
+   * For a rejected placement, the code of its first finding. Otherwise `CREATION_FAILED`, `KAFKA_ERROR`, `NO_RESPONSE` or
+   * `UNSUPPORTED_CLIENT`.
+   */
   readonly code: string;
   /** The number of Kafka's error, if a broker has sent one. */
   readonly kafkaCode: number | undefined;
   /** The findings of a rejected placement. */
   readonly findings: Finding[];
+  /** With `CREATION_FAILED`, what happened to each topic. */
+  readonly result: Creation | undefined;
 }
 
 /**
@@ -95,12 +102,13 @@ export function read(admin: AdminClient, options?: ReadOptions | null): Promise<
 export function load(admin: AdminClient, options?: (ReadOptions & LoadOptions) | null): Promise<Cluster>;
 
 /**
- * Creates or grows the topics of a placement, with their configs. One topic's failure does not stop the others.
+ * Creates or grows the topics of a placement, with their configs. One topic's failure does not stop the others,
+ * but the promise then rejects with a {@link ClusterError} that has the `result`.
  * Each topic waits up to 15 minutes for a quota. It takes no lease, so it also works during a deployment.
  *
  * It reads the cluster again, and checks the placement as `validate` does. It changes nothing if the placement is for another
  * cluster, may break the published rule, overfills a disk, or was made without racks.
- * Once the first request is sent, cancelling no longer rejects the promise: the remaining topics are reported as failed.
+ * Once the first request is sent, cancelling makes the remaining topics fail in the same way.
  */
 export function create(
   admin: AdminClient,

@@ -69,7 +69,7 @@ export async function load(admin, options) {
 
 /** @type {typeof import("./index.js").create} */
 export async function create(admin, placement, options) {
-  const { consumer, signal, timeout, ignoreClusterRule, warn, ...others } = options ?? {};
+  const { consumer, signal, timeout, ignoreClusterRule, warn, throwErrors, ...others } = options ?? {};
   rejectUnknown(others);
   if (warn && typeof warn !== "function") throw new TypeError("warn: expected a function");
   const client = clientOf(admin, { consumer, signal, timeout });
@@ -96,7 +96,11 @@ export async function create(admin, placement, options) {
   signal?.throwIfAborted();
   const creator = new Creator(client, () => plan(true), warn);
   const topics = await creator.perform(step.topics, signal);
-  const ok = topics.every(({ error }) => error === undefined);
+  const failed = topics.filter(({ error }) => error !== undefined);
   const { throttledMillis } = creator;
-  return { ok, topics, findings: step.findings, ...(throttledMillis > 0 && { throttledMillis }) };
+  const ok = failed.length === 0;
+  const result = { ok, topics, findings: step.findings, ...(throttledMillis > 0 && { throttledMillis }) };
+  if (ok || throwErrors === false) return result;
+  const rest = failed.length > 1 ? ` (and ${failed.length - 1} more; see the error's result)` : "";
+  throw new ClusterError("CREATION_FAILED", `Topic ${failed[0].name}: ${failed[0].error}${rest}`, { result });
 }

@@ -87,7 +87,9 @@ export class Platformatic {
     if (response instanceof ClusterError) {
       // ZooKeeper clusters have no voters, whereas a managed KRaft cluster may only hide them.
       const hasNone = response.kafkaCode === UNSUPPORTED_VERSION && !level(this.#versions?.finalizedFeatures);
-      return { ...version, ...(hasNone && { quorum: { currentVoters: [] } }) };
+      // Only with ZooKeeper is the controller that Metadata names the real one.
+      const leaderId = this.#controller >= 0 ? this.#controller : null;
+      return { ...version, ...(hasNone && { quorum: { currentVoters: [], leaderId } }) };
     }
     const quorum = response.errorCode ? undefined : response.topics[0]?.partitions[0];
     return { ...version, ...(quorum && !quorum.errorCode && { quorum }) };

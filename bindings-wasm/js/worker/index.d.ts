@@ -35,6 +35,7 @@ export const preflight: FunctionOf<"preflight">;
 export const compare: FunctionOf<"compare">;
 export const recommend: FunctionOf<"recommend">;
 export const rollout: FunctionOf<"rollout">;
+export const canRestart: FunctionOf<"canRestart">;
 export const blastRadius: FunctionOf<"blastRadius">;
 export const explain: FunctionOf<"explain">;
 export const impact: FunctionOf<"impact">;

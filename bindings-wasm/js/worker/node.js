@@ -36,6 +36,7 @@ export const {
   compare,
   recommend,
   rollout,
+  canRestart,
   blastRadius,
   explain,
   impact,

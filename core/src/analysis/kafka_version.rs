@@ -3,6 +3,8 @@
 use core::fmt;
 use serde::{Serialize, Serializer};
 
+use crate::state::Quorum;
+
 /// The newest level of `metadata.version` that each release's brokers support.
 const METADATA_VERSIONS: [(i64, KafkaVersion); 12] = [
     (7, KafkaVersion::new(3, 3)),
@@ -29,6 +31,8 @@ pub struct KafkaVersion {
     pub major: u16,
     /// The minor version: 3 in 4.3.1.
     pub minor: u16,
+    /// The patch release, only for 4.3.0 and 4.3.1, which differ from the later ones.
+    patch: Option<u16>,
 }
 
 impl KafkaVersion {
@@ -38,7 +42,7 @@ impl KafkaVersion {
     /// Creates a version.
     #[must_use]
     pub const fn new(major: u16, minor: u16) -> Self {
-        Self { major, minor }
+        Self { major, minor, patch: None }
     }
 
     /// Parses `4.3` or `4.3.1`. Vendor suffixes are rejected, because such builds may behave differently.
@@ -49,7 +53,9 @@ impl KafkaVersion {
         if !text.split('.').all(is_number) || !(2..=4).contains(&text.split('.').count()) {
             return None;
         }
-        Some(Self::new(parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))
+        let version = Self::new(parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
+        let patch = parts.next().and_then(|part| part.parse().ok());
+        Some(Self { patch: patch.filter(|patch| version == Self::new(4, 3) && *patch < 2), ..version })
     }
 
     /// Returns the release whose highest `metadata.version` is `level`. A level between two releases maps to the later
@@ -69,10 +75,15 @@ impl KafkaVersion {
 
     /// Returns whether the controller accepts an assignment that names a cordoned broker.
     ///
-    /// In 4.3, a cordon affects only Kafka's own placer. Earlier releases have no cordons, so an input that declares one is
-    /// read as in 4.4. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
-    pub(crate) fn accepts_cordoned(self) -> bool {
-        self == Self::new(4, 3)
+    /// Only 4.3.0 and 4.3.1 do (KAFKA-20832). A live cluster does not show its patch release, so `4.3` counts as the newest.
+    /// Earlier releases have no cordons. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
+    pub(crate) const fn accepts_cordoned(self) -> bool {
+        self.patch.is_some()
+    }
+
+    /// Returns whether a cluster of this release is known to have no controller quorum. Kafka 4.0 has removed that mode.
+    pub(crate) fn uses_zookeeper(self, quorum: Option<&Quorum>) -> bool {
+        self.major < 4 && quorum.is_some_and(|quorum| quorum.voters.is_empty())
     }
 }
 
@@ -84,7 +95,8 @@ impl Default for KafkaVersion {
 
 impl fmt::Display for KafkaVersion {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{}.{}", self.major, self.minor)
+        write!(formatter, "{}.{}", self.major, self.minor)?;
+        self.patch.map_or(Ok(()), |patch| write!(formatter, ".{patch}"))
     }
 }
 
@@ -100,7 +112,7 @@ mod tests {
 
     #[test]
     fn releases_are_read_and_compared() {
-        assert_eq!(KafkaVersion::parse("4.3.1"), Some(KafkaVersion::new(4, 3)));
+        assert_eq!(KafkaVersion::parse("4.3.2"), Some(KafkaVersion::new(4, 3)));
         assert_eq!(KafkaVersion::parse("2.8.2.1"), Some(KafkaVersion::new(2, 8)));
         assert!(KafkaVersion::parse("3.10").is_some_and(|version| version > KafkaVersion::new(3, 9)));
         for text in ["", "4", "4.", ".4", "4.3-ccs", "four", "4.3.1.2.5", "99999999.1", "+4.3"] {

@@ -22,6 +22,7 @@ mod pod_dependency;
 pub(crate) mod preflight;
 mod redundancy;
 mod replication;
+mod restart_check;
 pub(crate) mod rollout;
 mod share;
 mod skew_bytes;
@@ -138,7 +139,11 @@ pub(crate) use replication::copy_time::{CopyLoad, MEGABYTE};
 pub use replication::follower::{
     FollowerCase, FollowerStart, KnownLog, LeaderLog, Segment, Start, StartRule, follower_start,
 };
-pub(crate) use replication::throttle::{ThrottleUse, check_throttle, copies_of};
+pub(crate) use replication::throttle::{
+    DEFAULT_SLOTS, DEFAULT_THROTTLE, SLOT_SHARES, ThrottleUse, check_throttle, copies_of, slot_shares,
+};
+pub use restart_check::RestartCheck;
+pub(crate) use restart_check::RestartFacts;
 pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker};
 pub(crate) use rollout::{Safeguards, canary_brokers, quorum_in_pod};
 pub use share::Share;

@@ -100,6 +100,14 @@ pub(super) fn added_rack_outage(
     added
 }
 
+/// Returns whether a replica list is in fewer racks than before, and not only because it is shorter.
+///
+/// A stopped broker adds no redundancy, so replacing it loses none.
+pub(super) fn spans_fewer_racks(judge: &Judge<'_>, before: &[BrokerId], after: &[BrokerId]) -> bool {
+    let running: Vec<BrokerId> = before.iter().copied().filter(|id| judge.is_up(*id)).collect();
+    judge.knows_racks() && judge.racks_of(after) < judge.racks_of(&running).min(after.len())
+}
+
 /// Returns whether a replica list is in as many racks as before, has no more replicas in the fullest, and no fewer outside it.
 ///
 /// The rack of a broker that is gone is unknown, so this is never true of a list that had such a broker.

@@ -9,7 +9,10 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use super::{
     Receive, Reply,
     audit::{current, preflight},
-    blast_radius::{compare, request as radius, rollout},
+    blast_radius::{
+        can_restart::{self, Restarting},
+        compare, request as radius, rollout,
+    },
     documents::{convert::parsed, snapshot::snapshot_from_value},
     execute::{apply, create, publish},
     hashes::cluster as hashes,
@@ -75,9 +78,9 @@ struct Calls<R>(PhantomData<R>);
 /// Defines the dispatch table and the result schemas from one list. Each call returns `data` or `text`, and may have
 /// a signature from which the bindings' request types are generated.
 macro_rules! calls {
-    ($it:ident: $($name:literal $([$signature:expr])? => $kind:ident($result:expr),)+) => {
+    ($it:ident: $($(#[$only:meta])? $name:literal $([$signature:expr])? => $kind:ident($result:expr),)+) => {
         impl<R: Receive> Calls<R> {
-            const TABLE: &'static [(&'static str, Call<R>)] = &[$(($name, |$it, to| Ok(to.$kind($result)))),+];
+            const TABLE: &'static [(&'static str, Call<R>)] = &[$($(#[$only])? ($name, |$it, to| Ok(to.$kind($result)))),+];
         }
 
         /// Returns the declared fields of requests, by call, as `(name, type, documentation, is required)`.
@@ -129,7 +132,7 @@ calls! { it:
     "balanceLeaders" [planners::BALANCE_LEADERS] => data(it.cluster.plan(Purpose::BalanceLeaders, it.request())?),
     "rebalance" [planners::REBALANCE] => data(it.read(&planners::REBALANCE).and_then(|(it, options)| it.rebalance(&options))?),
     "batches" [batches::SIGNATURE] => data(it.read(&batches::SIGNATURE).and_then(|(it, ((plan, details), options))| it.batches_with(&plan, &details, &options))?),
-    "rollback" [rollback::SIGNATURE] => data(it.read(&rollback::SIGNATURE).and_then(|(it, plan)| it.rollback(&plan))?),
+    "rollback" [rollback::SIGNATURE] => data(it.read(&rollback::SIGNATURE).and_then(|(it, (plan, details))| it.rollback_with(&plan, &details))?),
     "elect" [elect::SIGNATURE] => data(it.read(&elect::SIGNATURE).and_then(|(it, plan)| it.elect(Option::as_ref(&plan)))?),
     "diff" [diff::SIGNATURE] => data(api::diff(&api::DiffRequest::read(it.cluster, it.request())?)?),
     "validate" [validate::SIGNATURE] => data(validate::read(it.cluster, it.request()).and_then(|(it, (plan, options))| it.validate(&plan, &options))?),
@@ -138,6 +141,7 @@ calls! { it:
     "compare" [compare::SIGNATURE] => data(it.read(&compare::SIGNATURE).and_then(|(it, options)| it.compare(&options))?),
     "recommend" [recommend::SIGNATURE] => data(it.read(&recommend::SIGNATURE).and_then(|(it, options)| it.recommend(&options))?),
     "rollout" [rollout::SIGNATURE] => data(it.read(&rollout::SIGNATURE).and_then(|(it, options)| it.rollout(&options))?),
+    "canRestart" [can_restart::SIGNATURE] => data(it.read(&can_restart::SIGNATURE).and_then(|(it, (Restarting(broker), options))| it.can_restart(broker, &options))?),
     "blastRadius" [radius::SIGNATURE] => data(it.read(&radius::SIGNATURE).and_then(|(it, (set, options))| it.blast_radius(Option::as_ref(&set), &options))?),
     "explain" [place_options::EXPLAIN] => data(it.cluster.explain_value(it.request())?),
     "impact" [report::SIGNATURE] => data(it.read(&report::SIGNATURE).and_then(|(it, ((GivenPlan { plan, has_rows }, details), options))| it.estimate(&plan, has_rows, &details, &options))?),
@@ -152,8 +156,11 @@ calls! { it:
     "copyTime" [copy_time::SIGNATURE] => data(api::copy_time(&api::CopyTimeRequest::from_value(it.request())?)),
     "savePlan" [save_plan::SIGNATURE] => text(it.cluster.save_plan_from(it.request())?),
     "applyStep" [apply::SIGNATURE] => data(apply::step_from_value(it.request())?),
+    #[cfg(feature = "deploy-calls")]
     "deployStep" [deploy::SIGNATURE] => data(api::deploy_step(&api::DeployRequest::from_value(it.request())?)?),
+    #[cfg(feature = "deploy-calls")]
     "probeStep" [probe::STEP] => data(api::probe_step(&api::ProbeRequest::from_value(it.request())?)?),
+    #[cfg(feature = "deploy-calls")]
     "probeVerdict" [probe::VERDICT] => data(api::probe_verdict(&api::ProbeVerdictRequest::from_value(it.request())?)),
     "leaseStep" [lease::SIGNATURE] => data(api::lease_step(&api::LeaseRequest::from_value(it.request())?)?),
     "publishStep" [publish::SIGNATURE] => data(publish::publish_step(it.cluster, it.request())?),
@@ -245,6 +252,13 @@ impl ClusterModel<'_> {
             Some((_, call)) => call(&Arguments { values, cluster: self }, receiver),
             None if name == "checkedPlace" => {
                 Ok(receiver.data(self.checked_place(values.first().unwrap_or(&Value::Null))?))
+            }
+            None if ["deployStep", "probeStep", "probeVerdict"].contains(&name) => {
+                let message = format_args!(
+                    "{name} is left out of this WebAssembly module to keep it small; podstripe-node, Python, Go and the JVM \
+                     have it"
+                );
+                Err(Error::new(ErrorCode::InvalidRequest, message))
             }
             None => Err(Error::new(ErrorCode::InvalidRequest, format_args!("there is no call {name}"))),
         }

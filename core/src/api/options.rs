@@ -2,7 +2,10 @@
 
 pub use super::{
     audit::{current::AuditOptions, preflight::PreflightOptions},
-    blast_radius::{compare::CompareOptions, request::BlastRadiusOptions, rollout::RolloutOptions},
+    blast_radius::{
+        can_restart::CanRestartOptions, compare::CompareOptions, request::BlastRadiusOptions,
+        rollout::RolloutOptions,
+    },
     impact::report::ImpactOptions,
     model::new_brokers::NewBrokers,
     placement::{generate::GenerateOptions, place_options::PlaceOptions},

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::{
+    analysis::DEFAULT_THROTTLE,
     formats::{CANARY_INTERVAL, CANARY_POD},
     state::{
         BROKER_POD, BROKER_STATE, FOLLOWER_RATE, LEADER_RATE, LOG_DIR_RATE, PROBE_TOPIC,
@@ -33,7 +34,7 @@ const READS: &[Reads] = &[
         extras: &[],
     },
     Reads {
-        calls: &["generate", "recommend", "rollout"],
+        calls: &["canRestart", "generate", "recommend", "rollout"],
         needs: &[Brokers, Topics],
         uses: &[],
         extras: &[LogDirs],
@@ -74,5 +75,6 @@ pub fn reads() -> Value {
         "PROBES": ["0-podstripe-permission-check", "Z-podstripe-permission-check"],
 
         "PROBE_TOPIC": PROBE_TOPIC,
+        "DEFAULT_THROTTLE": DEFAULT_THROTTLE,
     })
 }

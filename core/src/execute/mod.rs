@@ -62,13 +62,10 @@ pub use probe::{
     },
     verdict::{ProbeFigures, ProbeVerdict, ProbedBroker},
 };
-pub(crate) use rule_topic::{
-    layout::{Layout, REQUIRED_CONFIGS},
-    mark::mark_records,
-    publication::rule_record,
-};
+pub(crate) use rule_topic::{layout::REQUIRED_CONFIGS, mark::mark_records, publication::rule_record};
 pub use rule_topic::{
     lease::{LeaseRequest, LeaseStatus, LeaseStep, lease_step},
     log::{RuleLog, RuleRecord},
+    setup::RuleTopicSetup,
 };
 pub use saved_plan::SavedPlan;

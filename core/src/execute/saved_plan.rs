@@ -8,7 +8,7 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::{
-        SAVED_PLAN, TOPIC_CONFIGS, details_from, goal_from, ids_in, is_placement, placed_rows,
+        SAVED_PLAN, TOPIC_CONFIGS, details_from, goal_from, ids_in, is_placement, origin_from, placed_rows,
         placement_details_from, plan_from, topic_name,
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
@@ -47,7 +47,7 @@ pub(super) struct Target {
 ///
 /// A plan with `topicConfigs` has version 2 in both fields, so that Kafka's tool and older releases reject it. One with
 /// `partitionBytes`, `maxDiskPercent`, `allowProtectedGrowth`, `desiredState` or `drains` has 3 as its `podstripePlan`.
-/// One whose [`goal`](PlanGoal) says more than `drains` has 4.
+/// One whose [`goal`](PlanGoal) says more than `drains` has 4, and one with a `throttle` has 5.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SavedPlan {
@@ -75,6 +75,9 @@ pub struct SavedPlan {
     drains: Vec<BrokerId>,
     #[serde(skip_serializing_if = "PlanGoal::only_empties")]
     pub(super) goal: PlanGoal,
+    /// The replication throttle in bytes per second.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) throttle: Option<u64>,
 }
 
 impl SavedPlan {
@@ -93,10 +96,11 @@ impl SavedPlan {
             desired_state: false,
             drains: Vec::new(),
             goal: PlanGoal::NONE,
+            throttle: None,
         }
     }
 
-    /// Adds a planner's goal, or a placement's cluster id and the configs and expected sizes of its topics.
+    /// Adds a planner's goal and throttle, or a placement's cluster id and the configs and expected sizes of its topics.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` for a topic that was not placed, or for configs of one that is not created.
@@ -125,7 +129,10 @@ impl SavedPlan {
         }
         self.drains = self.goal.retires().to_vec();
         let has_limits = self.max_disk_percent.is_some() || !self.partition_bytes.is_empty();
-        if !self.goal.only_empties() {
+        self.throttle = self.throttle.or(details.throttle);
+        if self.throttle.is_some() {
+            self.podstripe_plan = 5;
+        } else if !self.goal.only_empties() {
             self.podstripe_plan = 4;
         } else if self.allow_protected_growth || self.desired_state || has_limits || !self.drains.is_empty() {
             self.podstripe_plan = 3;
@@ -149,7 +156,12 @@ impl SavedPlan {
             let Target { topic, partition, from: Some(replicas), topic_id, .. } = target.clone() else {
                 continue;
             };
-            starts.push(Start { topic, partition, replicas, topic_id });
+            starts.push(Start {
+                topic: topic.into(),
+                partition,
+                replicas,
+                topic_id: topic_id.map(Into::into),
+            });
         }
         let mut details = PlacementDetails::new(topics, self.partitions.iter().all(Target::is_new));
         details.cluster_id.clone_from(&self.cluster_id);
@@ -158,21 +170,29 @@ impl SavedPlan {
         details.is_desired_state = self.desired_state;
         details.starts = starts;
         details.goal.clone_from(&self.goal);
+        details.throttle = self.throttle;
         details
     }
 
-    /// Creates a plan whose starting state is unknown.
+    /// Creates a plan with the starting state, goal and throttle of its origin, if it has one.
     ///
     /// # Errors
-    /// Currently never fails. A run rejects the plan if it moves a replica between log directories.
+    /// Returns `INVALID_REQUEST` if the origin is damaged.
     pub fn new(plan: Plan) -> Result<Self, Error> {
+        let details = plan.details_or(const { &PlacementDetails::NONE })?;
         let mut targets = Vec::with_capacity(plan.entries.len());
         for entry in plan.entries {
-            let log_dirs = entry.log_dirs.filter(|dirs| dirs.iter().any(|dir| dir != "any"));
-            let (topic, partition, replicas) = (entry.topic, entry.partition, entry.replicas);
-            targets.push(Target { topic, partition, replicas, from: None, topic_id: None, log_dirs });
+            let start = details.start_of(&entry.row());
+            targets.push(Target {
+                from: start.map(|it| it.replicas.clone()),
+                topic_id: start.and_then(|it| it.topic_id.as_deref()).map(Into::into),
+                log_dirs: entry.log_dirs.filter(|dirs| dirs.iter().any(|dir| dir != "any")),
+                topic: entry.topic,
+                partition: entry.partition,
+                replicas: entry.replicas,
+            });
         }
-        Ok(Self::of(None, targets))
+        Self::of(None, targets).with_details(&details)
     }
 
     /// Creates a plan that creates these partitions, in new or existing topics.
@@ -204,13 +224,14 @@ impl SavedPlan {
         Ok(self)
     }
 
-    /// Replaces the starting state of the partitions that `assignment` has.
+    /// Takes the missing starting states from an assignment.
     pub(crate) fn planned_from(mut self, assignment: &Plan) -> Self {
         for entry in &assignment.entries {
             let key = (&entry.topic, entry.partition);
             let found = self.partitions.binary_search_by(|it| (&it.topic, it.partition).cmp(&key));
             // If both are equal, the caller has replaced the result's plan with its rollback.
             if let Some(target) = found.ok().and_then(|at| self.partitions.get_mut(at))
+                && target.from.is_none()
                 && target.replicas != entry.replicas
             {
                 target.from = Some(entry.replicas.clone());
@@ -228,6 +249,10 @@ impl SavedPlan {
                 target.topic, target.partition
             )))
         })
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.partitions.is_empty()
     }
 
     pub(crate) fn has_starting_state(&self) -> bool {
@@ -266,8 +291,8 @@ impl SavedPlan {
                 Self::placed(&field.open_object("a placement")?)?
                     .with_details(&placement_details_from(field)?)
             };
-            let placed = is_placement(value).then(placed).transpose()?;
-            return Ok(placed.or(is_empty.then(|| Self::of(None, Vec::new()))));
+            let empty = || Self::new(Plan { origin: origin_from(field)?, ..Plan::default() });
+            return is_placement(value).then(placed).or_else(|| is_empty.then(empty)).transpose();
         }
         Self::read_saved(field, true).map(Some)
     }
@@ -279,8 +304,8 @@ impl SavedPlan {
             if is_strict { field.object(what, names) } else { field.open_object(what) }
         };
         let version = field.open_object("a saved plan")?.required(SAVED_PLAN, "the format version")?;
-        if !(1..=4).any(|known| version.value().is_int(known)) {
-            return Err(version.expected(format_args!("the number 1, 2, 3 or 4")));
+        if !(1..=5).any(|known| version.value().is_int(known)) {
+            return Err(version.expected(format_args!("the number 1, 2, 3, 4 or 5")));
         }
         let root = open(
             field,
@@ -297,6 +322,7 @@ impl SavedPlan {
                 "desiredState",
                 "drains",
                 "goal",
+                "throttle",
             ],
         )?;
         let plan = if is_empty { Plan::default() } else { plan_from(field, &mut Vec::new())? };
@@ -326,6 +352,11 @@ impl SavedPlan {
             Some(goal) => goal_from(&goal)?,
             None => PlanGoal { empties: ids_in(&root, "drains")?, ..PlanGoal::NONE },
         };
+        if let Some(field) = root.get("throttle")? {
+            let rate = u64::try_from(field.size()?).ok().filter(|rate| *rate > 0);
+            saved.throttle =
+                Some(rate.ok_or_else(|| field.expected(format_args!("bytes per second, at least 1")))?);
+        }
         if let Some(sizes) = root.get("partitionBytes")? {
             for (topic, field) in sizes.entries("sizes by topic", MAX_TOPICS)? {
                 let bytes = u64::try_from(field.wide_integer()?)

@@ -50,7 +50,7 @@ pub struct Reassigned {
     pub counts: Counts,
     /// Unreachable goals, skipped partitions, and everything that `validate` reports for the plan.
     pub findings: Vec<Finding>,
-    /// The partitions that change, by topic and partition.
+    /// The partitions that change, by topic and partition. It remembers its starting state, goal and throttle.
     pub plan: Plan,
     /// The plan that restores the current assignment of these partitions.
     pub rollback: Plan,
@@ -75,8 +75,7 @@ pub struct Reassigned {
     pub progress: Vec<BalanceStep>,
     /// One row per partition of the plan, for tables and data frames.
     pub moves: Vec<PartitionMove>,
-    /// The brokers or the replication factor that were asked for, or `None` if the planner takes neither. It travels only
-    /// with the whole result, so pass that to `after`, `validate` and `savePlan`.
+    /// The brokers or the replication factor that were asked for, or `None` if the planner takes neither.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub goal: Option<PlanGoal>,
     /// What the plan changes, costs and risks, in words.
@@ -92,9 +91,8 @@ pub struct Reassigned {
 }
 
 impl Reassigned {
-    /// Returns the details that carry the goal to `after_with`, `validate` and `save_plan_with`.
-    #[must_use]
-    pub fn details(&self) -> PlacementDetails {
+    /// Returns the details that carry the goal, before the plan has its origin.
+    pub(crate) fn details(&self) -> PlacementDetails {
         self.goal.clone().unwrap_or_default().into()
     }
 

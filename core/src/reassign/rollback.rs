@@ -17,7 +17,7 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Rollback {
-    /// The plan that restores the current assignment, including log directories if known.
+    /// The plan that restores the assignment from before the plan, including log directories if known.
     pub plan: Plan,
     /// Notes about the result.
     pub notes: Vec<Note>,

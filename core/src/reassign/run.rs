@@ -130,7 +130,9 @@ fn plan_within(
     let Diff { summary, brokers, .. } = plan_totals(&result.plan.rows(), input.current);
     (result.summary, result.brokers) = (summary, brokers);
     if !stated.is_none() {
-        let partial = result.remaining > 0 || (limits.partial && !result.unreachable.is_empty());
+        // Full disks can leave work too, but then nobody has asked for a partial plan.
+        let is_cut = result.remaining > 0 && (limits.partial || limits.has_budget());
+        let partial = is_cut || (limits.partial && !result.unreachable.is_empty());
         result.goal = Some(PlanGoal { partial, ..stated.clone() });
     }
     if input.counts_only {
@@ -277,10 +279,9 @@ fn unchecked(planner: Planner<'_>, is_optional: bool) -> Reassigned {
         findings.push(Finding::new(FindingCode::LimitTooLow, severity, message));
     }
     changes.sort_unstable_by_key(|change| (change.topic_index, change.now.partition));
-    let rollback =
-        Plan { entries: changes.iter().map(|change| change.now.planned(&change.topic.name)).collect() };
+    let rollback = Plan::new(changes.iter().map(|change| change.now.planned(&change.topic.name)).collect());
     let moves = changes.iter().map(move_of).collect();
-    let plan = Plan { entries: changes.into_iter().map(Change::into_entry).collect() };
+    let plan = Plan::new(changes.into_iter().map(Change::into_entry).collect());
     let notes = execution_notes(judge, [(&plan, &rollback)]);
     Reassigned {
         findings,

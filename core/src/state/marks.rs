@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{PlanGoal, missing};
+use super::{Plan, PlanGoal, missing};
 use crate::cluster::BrokerId;
 
 /// The brokers that are out of full service. All lists are sorted, and no broker is both retiring and demoted.
@@ -84,18 +84,19 @@ impl Marks {
         if goal.some_topics { self.without(&Self::restored_by(goal)) } else { self.during(goal) }
     }
 
-    /// Returns the goal of a plan's rollback, given these marks from before the plan. `old_factor` is the replication
-    /// factor that the plan's partitions had, if they all had the same.
+    /// Returns the goal of a plan's rollback, given these marks from before the plan.
     ///
     /// The emptied and demoted brokers return to service, unless they were demoted before. Those that the plan returned to
     /// service get their marks back.
-    pub(crate) fn undoing(&self, goal: &PlanGoal, old_factor: Option<u32>) -> PlanGoal {
+    pub(crate) fn undoing(&self, goal: &PlanGoal, rollback: &Plan) -> PlanGoal {
         let restores = [goal.retires(), goal.leaves_demoted()].concat();
         let (mut demotes, mut empties) = (self.demoted.clone(), self.retiring.clone());
         demotes.retain(|id| restores.contains(id) || goal.restores.contains(id));
         empties.retain(|id| goal.restores.contains(id));
         // A retiring broker may have had replicas left.
         let partial = !empties.is_empty();
+        let mut factors = rollback.entries.iter().map(|entry| u32::try_from(entry.replicas.len()).ok());
+        let old_factor = factors.next().flatten().filter(|first| factors.all(|it| it == Some(*first)));
         let replication_factor = goal.replication_factor.and(old_factor);
         PlanGoal { empties, demotes, restores, replication_factor, partial, ..PlanGoal::NONE }
     }

@@ -1,6 +1,6 @@
 //! What is known about topics that do not exist yet.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{string::String, sync::Arc, vec::Vec};
 
 use super::{PlanGoal, Row};
 use crate::{cluster::BrokerId, setter::setter, sorting::OrderBy as _};
@@ -95,10 +95,16 @@ impl Unplaced {
 /// The state of a partition when its move was saved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Start {
-    pub(crate) topic: String,
+    pub(crate) topic: Arc<str>,
     pub(crate) partition: i32,
     pub(crate) replicas: Vec<BrokerId>,
-    pub(crate) topic_id: Option<String>,
+    pub(crate) topic_id: Option<Arc<str>>,
+}
+
+impl Start {
+    pub(crate) fn key(&self) -> (&str, i32) {
+        (&self.topic, self.partition)
+    }
 }
 
 /// What a [`Plan`](super::Plan) cannot hold: a placement's cluster id, configs and expected sizes, or a planner's goal.
@@ -120,6 +126,8 @@ pub struct PlacementDetails {
     /// Sorted by topic and partition.
     pub(crate) starts: Vec<Start>,
     pub(crate) goal: PlanGoal,
+    /// The replication throttle that the plan was made with, in bytes per second.
+    pub(crate) throttle: Option<u64>,
 }
 
 impl From<PlanGoal> for PlacementDetails {
@@ -140,6 +148,7 @@ impl PlacementDetails {
         unplaced: Vec::new(),
         starts: Vec::new(),
         goal: PlanGoal::NONE,
+        throttle: None,
     };
 
     pub(crate) fn new(mut topics: Vec<(String, Details)>, is_creation: bool) -> Self {
@@ -157,10 +166,11 @@ impl PlacementDetails {
         self.topics.get(at).filter(|(name, _)| name == topic).map_or(&NONE, |(_, details)| details)
     }
 
-    /// Returns the state that the move of a partition starts from, if it was saved.
+    /// Returns the state that the move of a partition starts from, if it was saved. One that equals the target is void,
+    /// because the caller has then replaced the row with that of the rollback.
     pub(crate) fn start_of(&self, row: &Row<'_>) -> Option<&Start> {
-        self.starts
-            .get(self.starts.binary_search_by(|it| (it.topic.as_str(), it.partition).cmp(&row.key())).ok()?)
+        let at = self.starts.binary_search_by(|it| it.key().cmp(&row.key())).ok()?;
+        self.starts.get(at).filter(|start| start.replicas != row.replicas)
     }
 
     /// Returns the expected size of each new replica, for the topics that state one.

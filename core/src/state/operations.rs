@@ -37,7 +37,8 @@ impl Quorum {
 
     /// Adds what an earlier input says about these voters, where this one says nothing.
     pub(crate) fn informed_by(mut self, earlier: &Self) -> Self {
-        self.leader = self.leader.or(earlier.leader.filter(|id| self.voters.contains(id)));
+        self.leader =
+            self.leader.or(earlier.leader.filter(|id| self.voters.contains(id) || earlier.voters.is_empty()));
         if let (None, Some(lagging)) = (&self.lagging, &earlier.lagging) {
             let lagging: Vec<BrokerId> =
                 lagging.iter().copied().filter(|id| self.voters.contains(id)).collect();

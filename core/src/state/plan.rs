@@ -3,6 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
+use super::PlanOrigin;
 use crate::{cluster::BrokerId, sorting::OrderBy as _};
 
 /// The target replicas of a set of partitions, in input order.
@@ -10,6 +11,8 @@ use crate::{cluster::BrokerId, sorting::OrderBy as _};
 pub struct Plan {
     /// The partitions, without duplicates.
     pub entries: Vec<PlanEntry>,
+    /// The starting state, goal and throttle of a plan that podstripe has made.
+    pub origin: Option<PlanOrigin>,
 }
 
 /// The entries of each topic of a plan, sorted by partition.
@@ -18,22 +21,27 @@ pub(crate) type EntriesByTopic<'a> = BTreeMap<&'a str, Vec<&'a PlanEntry>>;
 /// Version 1 of what `kafka-reassign-partitions` takes; a plan has no other.
 impl Serialize for Plan {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        PlanData { version: 1, partitions: &self.entries }.serialize(serializer)
+        let podstripe_origin = self.origin.as_ref().map(|origin| origin.0.as_str());
+        PlanData { version: 1, partitions: &self.entries, podstripe_origin }.serialize(serializer)
     }
 }
 
-crate::schema::schema_as!(Plan => PlanData<Vec<PlanEntry>>);
+crate::schema::schema_as!(Plan => PlanData<'static, Vec<PlanEntry>>);
 
 /// A reassignment plan in the format of `kafka-reassign-partitions`.
 #[derive(Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename = "Plan")]
-struct PlanData<P> {
+#[serde(rename = "Plan", rename_all = "camelCase")]
+struct PlanData<'a, P> {
     /// The format version.
     #[cfg_attr(feature = "schema", schemars(extend("const" = 1)))]
     version: u8,
     /// The partitions and their target replicas.
     partitions: P,
+    /// The starting state, goal and throttle of a plan that podstripe has made, as an opaque text. Keep it with the
+    /// partitions. Kafka's tools ignore it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    podstripe_origin: Option<&'a str>,
 }
 
 /// One partition of a plan.
@@ -87,6 +95,12 @@ impl PlanEntry {
 }
 
 impl Plan {
+    /// Creates a plan without an origin.
+    #[must_use]
+    pub const fn new(entries: Vec<PlanEntry>) -> Self {
+        Self { entries, origin: None }
+    }
+
     /// Adds a partition whose log directories are not known.
     pub(crate) fn add(&mut self, topic: &str, partition: i32, replicas: Vec<BrokerId>) {
         self.entries.push(PlanEntry { topic: topic.into(), partition, replicas, log_dirs: None });
@@ -101,7 +115,7 @@ impl Plan {
             replicas: row.replicas.into(),
             log_dirs: row.log_dirs.map(Into::into),
         };
-        Self { entries: rows.iter().map(entry).collect() }
+        Self::new(rows.iter().map(entry).collect())
     }
 
     /// Returns all partitions.
@@ -176,7 +190,8 @@ impl<'a> PrintedPlan<'a> {
 
 impl Serialize for PrintedPlan<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        PlanData { version: 1, partitions: PrintedRows(&self.0) }.serialize(serializer)
+        PlanData { version: 1, partitions: PrintedRows(&self.0), podstripe_origin: None }
+            .serialize(serializer)
     }
 }
 

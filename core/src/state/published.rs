@@ -73,6 +73,22 @@ pub struct Published {
     /// The brokers that a held or failed deployment keeps from leading, by id.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub suspects: Vec<Suspect>,
+    /// The deployments that have begun and not ended, whether or not they are running now.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub deployments: Vec<UnfinishedDeployment>,
+}
+
+/// A deployment that has begun and not ended.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct UnfinishedDeployment {
+    /// Its leader canary, or else one of its brokers.
+    pub broker: BrokerId,
+    /// The id of its journal.
+    pub journal: String,
+    /// Whether the broker is a leader canary that must not lead any more partitions yet.
+    pub restricted: bool,
 }
 
 /// A broker that a held or failed deployment keeps from leading.
@@ -98,7 +114,8 @@ impl Published {
     }
 
     pub(crate) fn marks(&self) -> Marks {
-        let suspects: Vec<BrokerId> = self.suspects.iter().map(|it| it.broker).collect();
+        let restricted = self.deployments.iter().filter(|it| it.restricted).map(|it| it.broker);
+        let suspects: Vec<BrokerId> = self.suspects.iter().map(|it| it.broker).chain(restricted).collect();
         Marks::new(&self.drained, &self.demoted).suspecting(&suspects)
     }
 

@@ -153,7 +153,7 @@ impl ClusterState {
         let topics = self.topics.iter();
         let entries =
             topics.flat_map(|topic| topic.partitions.iter().map(|partition| partition.planned(&topic.name)));
-        Plan { entries: entries.collect() }
+        Plan::new(entries.collect())
     }
 
     /// Returns the state after a plan completes. The plan's replicas are all in sync, and their leaders are unknown.

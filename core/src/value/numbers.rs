@@ -28,8 +28,10 @@ macro_rules! table {
 #[doc(hidden)]
 pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     ApplyProgress: bytes bytesLeft secondsLeft bytesPerSecond;
+    ApplyStep: throttle;
     BalanceStep: bytes % percentAboveMean;
     Batch: bytes seconds;
+    Batches: throttle;
     BrokerDisk: bytesBefore bytesAfter capacity % percentBefore percentPeak percentAfter;
     BrokerTime: seconds;
     BusiestLeader: bytes writeRate % percentOfMean;

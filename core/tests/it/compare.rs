@@ -75,7 +75,7 @@ fn a_plan_is_looked_at_as_it_is() {
     let entry =
         PlanEntry { topic: "t".into(), partition: 0, replicas: vec![3, 4, 5], ..PlanEntry::default() };
     let mut choice = Choice::new(6).with_pod_size(3);
-    choice.plan = Some(Plan { entries: vec![entry] });
+    choice.plan = Some(Plan::new(vec![entry]));
     let found = answer(vec![choice]);
     let outcome = found.choices[0].outcome.as_ref().unwrap();
     assert_eq!((outcome.reached_now, outcome.reached, outcome.replicas_moved), (10, 9, 3));

@@ -16,6 +16,7 @@ from .common import (
     NotChecked,
     Plan,
     RuleRecord,
+    RuleTopicSetup,
 )
 from .enums import (
     StepStatus,
@@ -44,7 +45,8 @@ class ApplyStep(Answer):
     counts: Counts
     """The number of findings of each severity."""
     findings: Rows[Finding]
-    """Before a run, the findings from validating the plan. After it, what was left undone."""
+    """Before a run, the findings from validating the plan. During it, a throttle that was just raised. After it, what
+    was left undone."""
     causes: Rows[Cause]
     """The causes of the findings, most harmful first."""
     not_checked: Rows[NotChecked]
@@ -70,6 +72,10 @@ class ApplyStep(Answer):
     inspecting: InspectionWork | None = None
     """If set, read this from the brokers, and repeat the call with the answers added to `inspections`. Store
     nothing."""
+    throttle: int | None = None
+    """With the status `confirm`, the throttle that the run starts with, in bytes per second. `None` if it has none."""
+    rule_topic: RuleTopicSetup | None = None
+    """With the status `confirm`, the rule topic to create before the `records` are written."""
 
 
 @with_added_fields

@@ -45,6 +45,8 @@ class Batches(Answer):
     """The data and disk use of each broker that reported its log directories."""
     overview: Overview = NOT_SET
     """The batches in words: their number, size and time."""
+    throttle: int | None = NOT_SET
+    """The throttle to execute each batch with, in bytes per second, or `None` if there is none."""
 
 
 @with_added_fields

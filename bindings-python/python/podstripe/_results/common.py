@@ -206,6 +206,8 @@ class Published(Record):
     """The brokers that the rule topic records as demoted."""
     suspects: Rows[Suspect] = NO_ROWS
     """The brokers that a held or failed deployment keeps from leading, by id."""
+    deployments: Rows[UnfinishedDeployment] = NO_ROWS
+    """The deployments that have begun and not ended, whether or not they are running now."""
 
 
 @with_added_fields
@@ -220,6 +222,20 @@ class Suspect(Record):
     """A digest of the deployment's restart command."""
     journal: str
     """The id of the deployment's journal."""
+
+
+@with_added_fields
+@with_key
+@dataclass(frozen=True, repr=False, slots=True)
+class UnfinishedDeployment(Record):
+    """A deployment that has begun and not ended."""
+
+    broker: int
+    """Its leader canary, or else one of its brokers."""
+    journal: str
+    """The id of its journal."""
+    restricted: bool
+    """Whether the broker is a leader canary that must not lead any more partitions yet."""
 
 
 @with_added_fields
@@ -285,6 +301,9 @@ class Plan(_PlanExports, Record):
     """The partitions and their target replicas."""
     version: int = 1
     """The format version."""
+    podstripe_origin: str | None = None
+    """The starting state, goal and throttle of a plan that podstripe has made, as an opaque text. Keep it with the
+    partitions. Kafka's tools ignore it."""
 
 
 @with_added_fields
@@ -733,6 +752,22 @@ class InspectionWork(Record):
     """The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again."""
     inheriting_topics: tuple[str, ...] = ()
     """If a broker's configs may not be read, ask it for those of these topics. They show its defaults."""
+
+
+@with_added_fields
+@with_rows
+@dataclass(frozen=True, repr=False, slots=True)
+class RuleTopicSetup(Record):
+    """The changes that make the rule topic ready for its first record."""
+
+    creation: ClusterAction | None
+    """The action that creates the topic, if it does not exist."""
+    moves: Rows[ClusterAction]
+    """The reassignments that replicate an existing topic outside the isolated pods."""
+    topic_configs: dict[str, str]
+    """The configs of the topic. Without a `creation`, set them on the existing topic once the `moves` have finished."""
+    required_configs: tuple[str, ...]
+    """The names of the `topic_configs` that the records depend on. Leave out any other that the cluster rejects."""
 
 
 @with_added_fields

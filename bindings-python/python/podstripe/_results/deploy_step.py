@@ -15,6 +15,7 @@ from .common import (
     ProbeVerdict,
     ProbeWork,
     RolloutStep,
+    RuleTopicSetup,
     TrafficWork,
 )
 from .enums import (
@@ -73,13 +74,16 @@ class DeployStep(Answer):
     hand_back: HandBack | None = None
     """The brokers that are kept from leading, or `None` if there are none or that is still in progress."""
     demotions: str | None = None
-    """Which brokers other plans must not let lead. Pass this text to `lease_step`, which records them in the
-    cluster."""
+    """Whether the deployment is unfinished, and which brokers other plans must not let lead. Pass this text to
+    `lease_step`, which records it in the cluster."""
     leader_canary: LeaderCanary | None = None
     """The leader canary, in the first step. It comes once more before the first restart, chosen by the measured
     traffic."""
     is_restricted: bool | None = None
     """Whether the replica lists are reordered for a leader canary that still waits for its usual share."""
+    rule_topic: RuleTopicSetup | None = None
+    """In a driver's first call, the rule topic to create once the user has agreed. Then take the lease, and call
+    again."""
 
 
 @with_added_fields

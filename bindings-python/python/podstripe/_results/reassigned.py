@@ -39,7 +39,7 @@ class Reassigned(WithPlan, Answer):
     findings: Rows[Finding]
     """Unreachable goals, skipped partitions, and everything that `validate` reports for the plan."""
     plan: Plan
-    """The partitions that change, by topic and partition."""
+    """The partitions that change, by topic and partition. It remembers its starting state, goal and throttle."""
     rollback: Plan
     """The plan that restores the current assignment of these partitions."""
     summary: DiffSummary
@@ -64,8 +64,7 @@ class Reassigned(WithPlan, Answer):
     moves: Rows[PartitionMove] = NOT_SET
     """One row per partition of the plan, for tables and data frames."""
     goal: PlanGoal | None = None
-    """The brokers or the replication factor that were asked for, or `None` if the planner takes neither. It travels
-    only with the whole result, so pass that to `after`, `validate` and `save_plan`."""
+    """The brokers or the replication factor that were asked for, or `None` if the planner takes neither."""
     overview: Overview = NOT_SET
     """What the plan changes, costs and risks, in words."""
     load: Rows[BrokerLoad] = NOT_SET

@@ -20,7 +20,7 @@ class Rollback(WithPlan, Answer):
     """The rollback of a plan."""
 
     plan: Plan
-    """The plan that restores the current assignment, including log directories if known."""
+    """The plan that restores the assignment from before the plan, including log directories if known."""
     notes: Rows[Note] = NO_ROWS
     """Notes about the result."""
     overview: Overview = NOT_SET

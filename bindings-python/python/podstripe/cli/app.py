@@ -20,7 +20,7 @@ from .layout.page import say
 
 PLANNERS = ("isolate", "drain", "fill", "rebalance", "fix", "change-replication-factor", "balance-leaders")
 GROUPS = {
-    "Inspect a cluster": ("snapshot", "audit", "blast-radius", "strays", "topic-hash"),
+    "Inspect a cluster": ("snapshot", "audit", "blast-radius", "can-restart", "strays", "topic-hash"),
     "Place new topics": ("place", "explain"),
     "Prepare a canary deployment": ("recommend", "preflight", "fleet", "rollout"),
     "Plan a reassignment": (*PLANNERS, "generate"),
@@ -50,7 +50,7 @@ Add, retire or demote brokers:
   podstripe fill --broker-list 7 --save plan.json             # add
   podstripe drain --broker-list 3 --save plan.json            # retire
   podstripe balance-leaders --broker-list 2 --save plan.json  # demote
-  podstripe apply plan.json --throttle 50MB                   # run the plan
+  podstripe apply plan.json                                   # run the plan
 
 \b
 Create topics:

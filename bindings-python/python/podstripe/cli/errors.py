@@ -97,7 +97,7 @@ class CommandError(Exception):
 
 
 class Unreachable(CommandError):
-    """No connection to the cluster could be opened."""
+    """The cluster cannot be reached or read."""
 
 
 def too_large(source: str, limit: int, unit: str) -> CommandError:

@@ -27,7 +27,7 @@ from typing import TYPE_CHECKING, Any, Literal, cast
 
 from .. import _native, _reads
 from ._admin import Admin, AdminLike, ConfluentAdmin, ConfluentConsumer
-from ._execute.error import ExecutionError, LeaseError
+from ._execute.error import ExecutionError, LeaseError, RunFailedError
 from ._internals import require, require_assignors
 from ._reader import Reader, write_rates_in
 
@@ -57,6 +57,7 @@ __all__ = [
     "ExecutionError",
     "LeaseError",
     "Part",
+    "RunFailedError",
     "Snapshot",
     "apply",
     "deploy",

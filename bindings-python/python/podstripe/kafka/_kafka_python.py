@@ -110,7 +110,11 @@ class KafkaPython(Reader):
             return None
         except UnsupportedVersionError:
             # ZooKeeper clusters have no voters, whereas a managed KRaft cluster may only hide them.
-            return None if is_kraft else {"currentVoters": []}
+            if is_kraft:
+                return None
+            # Only with ZooKeeper is the controller that Metadata names the real one.
+            controller = self._cluster.get("controller_id", -1)
+            return {"currentVoters": [], "leaderId": controller if controller >= 0 else None}
 
     def _broker_configs(self) -> dict[int, list[Any]]:
         """Returns the throttles, the cordons and the configs of KIP-1095, of each broker that discloses them."""

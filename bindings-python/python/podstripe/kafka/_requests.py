@@ -68,7 +68,8 @@ def metadata_brokers(admin: Admin) -> dict[str, Any]:
     response = send(admin, MetadataRequest(topics=[], allow_auto_topic_creation=False))
     brokers = [{"broker_id": it.node_id, "host": it.host, "port": it.port, "rack": it.rack} for it in response.brokers]
     tags = {it.node_id: _pod_tag(it) for it in response.brokers}
-    return {"cluster_id": response.cluster_id, "brokers": brokers, "pod_tags": tags}
+    controller = response.controller_id
+    return {"cluster_id": response.cluster_id, "brokers": brokers, "pod_tags": tags, "controller_id": controller}
 
 
 def describe_cluster(admin: Admin) -> dict[str, Any]:

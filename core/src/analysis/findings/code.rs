@@ -64,7 +64,7 @@ codes! {
         DoubtfulBroker = "DOUBTFUL_BROKER",
         /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` and `generate` warn if the plan was not made to use it.
         DrainedBroker = "DRAINED_BROKER",
-        /// A broker that is being emptied keeps replicas. It is an info in an audit, and if a limit has cut the plan short.
+        /// A broker that is being emptied keeps replicas. It is an info in an audit, and if a limit has cut the plan short. At the end of any other drain, it is an error.
         DrainIncomplete = "DRAIN_INCOMPLETE",
         /// A broker appears twice in a replica list, which Kafka rejects in a plan.
         DuplicateReplica = "DUPLICATE_REPLICA",
@@ -102,6 +102,8 @@ codes! {
         LeadersNotPreferred = "LEADERS_NOT_PREFERRED",
         /// A broker has far more preferred leaders than the most even share that the replicas allow.
         LeaderSkew = "LEADER_SKEW",
+        /// A deployment cannot create the rule topic, so other runs would see neither it nor its suspects.
+        LeaseUnavailable = "LEASE_UNAVAILABLE",
         /// Partitions move out of their current pod, and no rule is given.
         LeavesPod = "LEAVES_POD",
         /// A limit cut the plan short, so another plan is needed after it.
@@ -186,7 +188,7 @@ codes! {
         PodTooSmall = "POD_TOO_SMALL",
         /// The new preferred leader is out of sync and cannot lead.
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
-        /// The probe cannot run, so some or all brokers are not tested as a client.
+        /// The probe cannot run, so some or all brokers would not be tested as a client.
         ProbeUnavailable = "PROBE_UNAVAILABLE",
         /// A topic grows although Kafka, podstripe or a shared service depends on its partition count, or is created by hand.
         ProtectedTopic = "PROTECTED_TOPIC",
@@ -238,7 +240,7 @@ codes! {
         RuleIgnored = "RULE_IGNORED",
         /// The cluster may have a published rule, but it cannot be read.
         RuleUnknown = "RULE_UNKNOWN",
-        /// The journal holds another plan or deployment that has not ended.
+        /// The journal holds another plan or deployment that has not ended. For a restart, the cluster records such a deployment.
         RunUnfinished = "RUN_UNFINISHED",
         /// The plan moves partitions of a topic that every pod depends on into an isolated pod.
         SharedTopicIsolated = "SHARED_TOPIC_ISOLATED",
@@ -250,10 +252,12 @@ codes! {
         SingleReplica = "SINGLE_REPLICA",
         /// The input has replica sizes or disk capacities for only part of the cluster.
         SizesUnknown = "SIZES_UNKNOWN",
-        /// A held or failed deployment keeps a broker from leading. A plan may give it replicas or leaders, or another deployment may let it lead again.
+        /// An unfinished or failed deployment keeps a broker from leading. A plan may give it replicas or leaders, or another deployment may let it lead again.
         SuspectBroker = "SUSPECT_BROKER",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
+        /// `apply` has raised its default throttle, because new writes left too little of it for the copy.
+        ThrottleRaised = "THROTTLE_RAISED",
         /// A move would never finish, because replicating new writes uses the whole throttle.
         ThrottleTooLow = "THROTTLE_TOO_LOW",
         /// New replicas of tiered topics only follow, so leaders need balancing later.
@@ -262,7 +266,7 @@ codes! {
         TooFewBrokers = "TOO_FEW_BROKERS",
         /// A topic in the plan is marked for deletion.
         TopicMarkedForDeletion = "TOPIC_MARKED_FOR_DELETION",
-        /// The plan adds a replica to a fenced or stopping broker, or to a cordoned one. From Kafka 4.4, it may not keep one on a cordoned broker either.
+        /// The plan adds a replica to a fenced or stopping broker, or to a cordoned one. From Kafka 4.3.2, it may not keep one on a cordoned broker either.
         UnavailableBroker = "UNAVAILABLE_BROKER",
         /// A fenced, stopping or cordoned broker keeps the replica it has. It is a warning if that leaves a planner no partition to change.
         UnavailableBrokerKept = "UNAVAILABLE_BROKER_KEPT",
@@ -303,6 +307,7 @@ impl FindingCode {
             | Self::ConflictingPodRules
             | Self::DiskFull
             | Self::DuplicateReplica
+            | Self::LeaseUnavailable
             | Self::MoveFailed
             | Self::MoveUnsafe
             | Self::NoWorkingPod
@@ -327,7 +332,10 @@ impl FindingCode {
             | Self::ObserversLost
             | Self::OfflinePartition
             | Self::PartialView
+            | Self::ProbeUnavailable
             | Self::ProtectedTopic
+            | Self::RedundancyReduced
+            | Self::RetentionShorter
             | Self::ReplicationFactorChange
             | Self::RestartBlocked
             | Self::RestartNeedsDowntime
@@ -339,7 +347,9 @@ impl FindingCode {
             | Self::SuspectBroker
             | Self::ThrottleTooLow
             | Self::TooFewBrokers => &[Error, Warning],
-            Self::IsolationBroken
+            Self::DrainIncomplete
+            | Self::IsolationBroken
+            | Self::RacksNarrow
             | Self::MinIsrNeedsAllReplicas
             | Self::NoIsolatedPartition
             | Self::QuorumAtRisk
@@ -347,10 +357,8 @@ impl FindingCode {
             | Self::ReplicaLacksData => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::InternalTopics
-            | Self::RacksNarrow
             | Self::DiskGrowth
             | Self::DrainedBroker
-            | Self::DrainIncomplete
             | Self::PreferredLeaderUnavailable
             | Self::LeaderSkew
             | Self::LimitTooLow
@@ -402,6 +410,7 @@ impl FindingCode {
                 | Self::PlanWithheld
                 | Self::PodIdle
                 | Self::ShorterPlan
+                | Self::ThrottleRaised
                 | Self::TieredFollowers
                 | Self::UnderusedBroker
                 | Self::WriteRateUnknown

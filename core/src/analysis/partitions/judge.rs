@@ -242,7 +242,7 @@ impl<'a> Judge<'a> {
     }
 
     /// Whether Kafka refuses a plan that names this broker, even for a replica that stays: if it is not registered, or,
-    /// except in 4.3, cordoned. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
+    /// except in 4.3.0 and 4.3.1, cordoned. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
     pub(crate) fn is_refused(&self, id: BrokerId) -> bool {
         self.broker(id).is_none_or(|broker| broker.cordoned && !self.version.accepts_cordoned())
     }

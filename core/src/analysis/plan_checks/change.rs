@@ -46,6 +46,8 @@ pub(crate) struct Consent {
     pub(crate) factor_change: bool,
     pub(crate) broken_rule: bool,
     pub(crate) blocked_writes: bool,
+    pub(crate) fewer_racks: bool,
+    pub(crate) suspect_leaders: bool,
     /// Whether the run takes over moves that are in progress. Its question says so.
     pub(crate) running_moves: bool,
     /// Whether this only predicts what a run would say. The run then reads configs that this input may lack.
@@ -168,10 +170,8 @@ impl<'a> Known<'a> {
         self.judge.is_none_or(|judge| judge.is_active(broker))
     }
 
-    /// Returns whether the cluster is known to have no controller quorum. Kafka 4.0 has removed that mode.
     pub(super) fn uses_zookeeper(&self) -> bool {
-        let quorum = self.details.and_then(|details| details.quorum.as_ref());
-        quorum.is_some_and(|quorum| quorum.voters.is_empty()) && self.version.is_some_and(|it| it.major < 4)
+        self.version.is_some_and(|it| it.uses_zookeeper(self.details.and_then(|it| it.quorum.as_ref())))
     }
 
     /// Returns whether the cluster id has the prefix by which Redpanda identifies itself.

@@ -143,7 +143,7 @@ pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, marks: &Marks) -> 
     let (ids, count) = new_leaders(&marks.suspects, rows, topics);
     if count > 0 {
         let message = format!(
-            "{} would lead {} more, although a held or failed deployment has found a risk there; {END_DEPLOYMENT}",
+            "{} would lead {} more, although an unfinished or failed deployment has found a risk there; {END_DEPLOYMENT}",
             named(&ids),
             count_of("partition", count)
         );
@@ -164,8 +164,10 @@ pub(crate) fn suspect_brokers(judge: &Judge<'_>, current: &ClusterState) -> Opti
     let led = partitions.filter(|now| matches!(now.leader, Leader::Broker(id) if ids.contains(&id))).count();
     let exposed =
         if led > 0 { format!(" (still leading {})", count_of("partition", led)) } else { String::new() };
-    let message =
-        format!("a held or failed deployment has put {} in doubt{exposed}; {END_DEPLOYMENT}", named(&ids));
+    let message = format!(
+        "an unfinished or failed deployment has put {} in doubt{exposed}; {END_DEPLOYMENT}",
+        named(&ids)
+    );
     Some(Finding::new(FindingCode::SuspectBroker, Severity::Warning, message).with_brokers(ids))
 }
 

@@ -69,7 +69,7 @@ pub(super) fn stale_moves(
         let Some(start) = details.start_of(row) else { continue };
         let Some((topic, now)) = located(topics, row) else { continue };
         let mut about = About { row, findings: &mut findings };
-        if start.topic_id.as_ref().zip(topic.id.as_ref()).is_some_and(|(saved, id)| saved != id) {
+        if start.topic_id.as_deref().zip(topic.id.as_deref()).is_some_and(|(saved, id)| saved != id) {
             about.add(FindingCode::PlanStale, Severity::Error, RECREATED, &[]);
         } else if let Some(change) = staleness(now, &start.replicas, row.replicas) {
             // Some tools show the plan's own move only as the old and the new replicas together.

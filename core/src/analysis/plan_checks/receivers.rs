@@ -34,7 +34,7 @@ pub(super) fn unfit_receivers(
         (
             Doubt::Suspect,
             FindingCode::SuspectBroker,
-            "a held or failed deployment has found a risk",
+            "an unfinished or failed deployment has found a risk",
             END_DEPLOYMENT,
         ),
     ] {

@@ -6,7 +6,10 @@ use alloc::{borrow::Cow, vec::Vec};
 
 use super::change::{Known, Purpose};
 use crate::{
-    analysis::{Finding, FindingCode, Severity, Topics, located, redundancy::is_spread_no_worse},
+    analysis::{
+        Finding, FindingCode, Severity, Topics, located,
+        redundancy::{is_spread_no_worse, spans_fewer_racks},
+    },
     error::Error,
     state::{PlacementDetails, Row, missing, sort_rows},
 };
@@ -89,6 +92,15 @@ impl Grader<'_> {
                 unless_accepted(consent.broken_rule)
             }
             (Code::MoveBlocksWrites, Apply(consent)) => unless_accepted(consent.blocked_writes),
+            (Code::RacksNarrow, Apply(consent)) if row.is_some_and(|row| self.loses_rack(row)) => {
+                unless_accepted(consent.fewer_racks)
+            }
+            (Code::RedundancyReduced, Apply(consent)) if self.rows.iter().any(|row| self.loses_rack(row)) => {
+                unless_accepted(consent.fewer_racks)
+            }
+            (Code::SuspectBroker, Apply(consent)) if self.promotes(finding) => {
+                unless_accepted(consent.suspect_leaders)
+            }
             // Nothing can restore observers afterwards, and a run moves no replica between directories.
             (Code::ObserversLost | Code::DirectoryMove, Apply(_)) => Severity::Error,
             // The plan may be older than the drain, or come from Kafka's placer.
@@ -100,6 +112,21 @@ impl Grader<'_> {
             }
             _ => finding.severity,
         }))
+    }
+
+    /// Returns whether a partition is known to span fewer racks afterwards.
+    fn loses_rack(&self, row: &Row<'_>) -> bool {
+        let Some((judge, (_, now))) = self.known.judge.zip(located(self.topics, row)) else { return false };
+        spans_fewer_racks(judge, &missing(&now.replicas, &now.adding), row.replicas)
+    }
+
+    /// Returns whether one of a finding's brokers becomes the preferred leader of an existing partition.
+    fn promotes(&self, finding: &Finding) -> bool {
+        self.rows.iter().any(|row| {
+            let leader = row.replicas.first().filter(|id| finding.brokers.contains(id));
+            leader.is_some()
+                && located(self.topics, row).is_some_and(|(_, now)| now.replicas.first() != leader)
+        })
     }
 
     /// Returns whether a finding's topic exists, and none of its partitions is created or loses a replica.

@@ -17,6 +17,22 @@ use crate::{
     state::{ClusterState, PartitionState, Row, THROTTLED_REPLICAS, missing},
 };
 
+/// The throttle of a plan that has none, in bytes per second.
+pub(crate) const DEFAULT_THROTTLE: u64 = 100_000_000;
+/// The slots that each broker has by default for sending replicas, and for receiving them.
+pub(crate) const DEFAULT_SLOTS: u32 = 5;
+/// The most small replicas in one slot.
+pub(crate) const SLOT_SHARES: u64 = 200;
+/// The bytes that a slot is assumed to copy in a second without a throttle.
+const UNTHROTTLED_BYTES: u64 = 16 << 20;
+
+/// Returns the shares of a slot that one replica takes. A slot holds one large replica, or as many small ones as can be
+/// copied in a second.
+pub(crate) fn slot_shares(size: Option<u64>, throttle: Option<u64>) -> u64 {
+    let full = throttle.unwrap_or(UNTHROTTLED_BYTES).max(1);
+    size.map_or(SLOT_SHARES, |size| size.saturating_mul(SLOT_SHARES).div_ceil(full)).clamp(1, SLOT_SHARES)
+}
+
 /// Moves run together only while their writes use at most one part in this many of a broker's throttle. The copies then
 /// take at most a third longer than they would one by one.
 const SHARED_PARTS: u64 = 4;
@@ -162,11 +178,13 @@ pub(crate) struct ThrottleUse(BTreeMap<(BrokerId, Direction), u64>);
 impl ThrottleUse {
     /// Returns the use of one move. It is empty without write rates.
     pub(crate) fn of(now: &PartitionState, adds: &[BrokerId], sizes: TopicSizes<'_>) -> Self {
+        sizes.rates.map(|rates| Self::at_rate(now, adds, rates.estimated(now.partition))).unwrap_or_default()
+    }
+
+    /// Returns the use of one move whose partition gets this many bytes per second.
+    pub(crate) fn at_rate(now: &PartitionState, adds: &[BrokerId], rate: u64) -> Self {
         let mut own = BTreeMap::new();
-        if let Some(rates) = sizes.rates
-            && !adds.is_empty()
-        {
-            let rate = rates.estimated(now.partition);
+        if !adds.is_empty() {
             let sent = throttled_writes(now, adds.len(), rate);
             own.extend(leader_of(now, &now.replicas).map(|id| ((id, Direction::Out), sent)));
             own.extend(adds.iter().map(|id| ((*id, Direction::In), rate)));
@@ -174,7 +192,7 @@ impl ThrottleUse {
         Self(own)
     }
 
-    fn on(&self, link: (BrokerId, Direction)) -> u64 {
+    pub(crate) fn on(&self, link: (BrokerId, Direction)) -> u64 {
         self.0.get(&link).copied().unwrap_or(0)
     }
 

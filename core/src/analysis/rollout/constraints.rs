@@ -18,6 +18,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{are, listed, named},
+    placement::RULE_TOPIC,
     sorting::CollectByInsertion as _,
     state::{ClusterState, PartitionState, Quorum},
 };
@@ -124,7 +125,9 @@ impl<'a> Constraints<'a> {
             self.offline.insert(topic);
             return;
         }
-        let margin = usize::try_from(options.margin).unwrap_or(usize::MAX);
+        // The margin is for the applications. A deployment may have created the rule topic itself, without one.
+        let margin =
+            if topic == RULE_TOPIC { 0 } else { usize::try_from(options.margin).unwrap_or(usize::MAX) };
         let kept =
             if condition.under_min_isr() { 1 } else { condition.needed().max(1).saturating_add(margin) };
         let spare = condition.in_sync.saturating_sub(kept);

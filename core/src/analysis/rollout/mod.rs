@@ -11,8 +11,11 @@
 //!
 //! | rule | in one group |
 //! |---|---|
+//! | strict, the default | no two brokers share a partition |
 //! | exact | a partition keeps its minimum in sync, and a margin, when the whole group is down |
-//! | strict | no two brokers share a partition |
+//!
+//! The active controller is the last group, so that the cluster changes its controller only once. In the canary pod, it is the
+//! last group of that wave.
 //!
 //! ```text
 //! min ISR 2, RF 3    t-0 [1 2 3]  t-1 [2 3 4]      1 and 4 can be down together: {1 4} {2} {3}
@@ -99,7 +102,7 @@ pub struct RolloutStep {
 ///  "steps": [{"pod": "canary", "brokers": [4], "hosted": {"part": 2, "whole": 20, "percent": "10"}, "led": ...,
 ///             "confined": 2, "atMinIsr": 2, "groupCoordinators": 0, "transactionCoordinators": 0, "shareCoordinators": 0,
 ///             "cannotCreate": [{"pod": "canary", "replicationFactor": 3, "brokers": 2}], "endsWave": false}],
-///  "down": [], "rule": "exact", "margin": 0, "notChecked": [], "notes": []}
+///  "down": [], "rule": "strict", "margin": 0, "notChecked": [], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -156,22 +159,21 @@ pub(crate) fn rollout(
     let mut findings = found.findings(options.margin);
     findings.extend(safeguards.quorum.and_then(|quorum| found.add_quorum(judge, current, quorum)));
     findings.extend(check_canaries(judge, options, &mut found));
-    findings.extend(containment(
-        current,
-        judge,
-        &canary_brokers(judge, options.pods.as_deref()),
-        safeguards,
-    )?);
+    let canaries = canary_brokers(judge, options.pods.as_deref());
+    findings.extend(containment(current, judge, &canaries, safeguards)?);
     let first = safeguards.leader_canary.map(|canary| canary.broker);
     if let Some(id) = first.filter(|id| found.waits(index, *id)) {
         found.blocked.extend(index.ids().iter().filter(|other| **other != id && judge.is_up(**other)));
     }
     let counts = Counts::ordered(&mut findings);
-    let waves = waves(judge, options, first);
+    let controller = options.controller.or(safeguards.quorum.and_then(|quorum| quorum.leader));
+    let last = controller.filter(|id| first.is_some() || !canaries.contains(id));
     let mut groups = Vec::new();
-    for (pod, brokers) in waves {
-        let ready: Vec<BrokerId> = brokers.into_iter().filter(|id| !found.waits(index, *id)).collect();
-        let of_wave = found.groups(index, &ready, options);
+    for (pod, brokers) in waves(judge, options, first, last) {
+        let ready = brokers.into_iter().filter(|id| !found.waits(index, *id));
+        let (active, others): (Vec<BrokerId>, Vec<BrokerId>) = ready.partition(|id| Some(*id) == controller);
+        let mut of_wave = found.groups(index, &others, options);
+        of_wave.extend((!active.is_empty()).then_some(active));
         let last = of_wave.len();
         for (at, brokers) in (1..).zip(of_wave) {
             groups.push(Group { pod: pod.clone(), brokers, ends_wave: at == last });
@@ -284,24 +286,25 @@ fn ordered_pods(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<Stri
     pods.iter().map(|pod| (pod.name.map(Into::into), pod.ids())).collect()
 }
 
-/// The waves: the pod, and its live brokers. The broker `first` is a wave of its own, and so is the controller's, the last.
+/// The waves: the pod, and its live brokers. The brokers `first` and `last` are each a wave of their own.
 fn waves(
     judge: &Judge<'_>,
     options: &RolloutOptions,
     first: Option<BrokerId>,
+    last: Option<BrokerId>,
 ) -> Vec<(Option<String>, Vec<BrokerId>)> {
     let mut waves = ordered_pods(judge, options);
     if waves.is_empty() {
         waves.push((None, judge.index().ids().to_vec()));
     }
-    let mut last = None;
+    let mut last_wave = None;
     for (pod, ids) in &mut waves {
         ids.retain(|id| judge.is_up(*id) && Some(*id) != first);
-        if let Some(at) = ids.iter().position(|id| Some(*id) == options.controller) {
-            last = Some((pod.clone(), vec![ids.remove(at)]));
+        if let Some(at) = ids.iter().position(|id| Some(*id) == last) {
+            last_wave = Some((pod.clone(), vec![ids.remove(at)]));
         }
     }
-    waves.extend(last);
+    waves.extend(last_wave);
     if let Some(broker) = first.and_then(|id| judge.broker(id)) {
         waves.insert(0, (broker.pod.clone(), vec![broker.id]));
     }

@@ -11,9 +11,9 @@ use crate::{analysis::LeaderCanary, cluster::BrokerId, state::Quorum};
 #[serde(rename_all = "lowercase")]
 pub enum GroupRule {
     /// Every partition stays at or above min ISR.
-    #[default]
     Exact,
     /// No two brokers in a step share a partition.
+    #[default]
     Strict,
 }
 
@@ -30,7 +30,7 @@ pub struct RolloutOptions {
     pub at_once: Option<u32>,
     /// The pods to restart first, in order. Unlisted pods follow.
     pub pods: Option<Vec<String>>,
-    /// The active controller, which is restarted last.
+    /// The active controller, which is restarted last. Defaults to the quorum's leader.
     pub controller: Option<BrokerId>,
 }
 

@@ -4,8 +4,8 @@ use alloc::{string::String, vec::Vec};
 
 use crate::{
     analysis::{
-        self, GroupRule, InputFindings, Rollout, Safeguards, brokers_by_pod, canary_brokers,
-        failed_directories, unknown_name, unknowns,
+        self, GroupRule, InputFindings, Rollout, Safeguards, brokers_by_pod, failed_directories,
+        unknown_name, unknowns,
     },
     api::{
         model::{
@@ -27,8 +27,8 @@ use crate::{
 options! {
     /// Options for [`ClusterModel::rollout`].
     pub struct RolloutOptions {
-        /// With "exact", the default, every partition keeps its minimum ISR. With "strict", no two brokers in a step
-        /// share a partition.
+        /// With "strict", the default, no two brokers in a step share a partition. With "exact", they may if it keeps its
+        /// minimum ISR, which can be a single replica.
         rule: GroupRule = GROUP_RULE,
         /// The number of in-sync replicas to keep above the minimum.
         margin: u32 = NATURAL,
@@ -36,7 +36,7 @@ options! {
         at_once: Option<u32> = COUNT,
         /// The pods to deploy first, in order.
         pod_order: Option<Vec<String>> = Kind::new("names", pods_from),
-        /// The active controller's broker, which comes last. Defaults to the quorum's leader, unless that is a canary broker.
+        /// The active controller's broker, which comes last, or last in the canary pod. Defaults to the quorum's leader.
         controller: Option<BrokerId> = Kind::new("integer", |field, _| field.id()),
         /// Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication factor of 1.
         allow_downtime: bool = FLAG,
@@ -87,7 +87,7 @@ impl ClusterModel<'_> {
         let mut notes = self.notes_needing(Needs::AllTopics, &PARTS);
         notes.extend(self.unlisted_brokers_in_sync());
         let leader_canary = if options.leader_canary || options.leader_canary_broker.is_some() {
-            Some(self.leader_canary(options.leader_canary_broker, &[], None)?)
+            Some(self.leader_canary(options.leader_canary_broker, options.controller.as_slice(), None)?)
         } else {
             // Only a leader canary has a use for a rule whose pod does not exist.
             notes.extend(cluster.ignored_rules()?);
@@ -110,15 +110,7 @@ impl ClusterModel<'_> {
             leader_canary: leader_canary.as_ref(),
         };
         let mut order = cluster.judged(|judge| {
-            let mut options = options.order(self.min_isr);
-            // A canary broker must not come last, even if it is the active controller.
-            let canaries = match &leader_canary {
-                Some(canary) => [canary.broker].into(),
-                None => canary_brokers(judge, options.pods.as_deref()),
-            };
-            let leader = safeguards.quorum.and_then(|quorum| quorum.leader);
-            options.controller = options.controller.or(leader.filter(|id| !canaries.contains(id)));
-            analysis::rollout::rollout(current, judge, &options, safeguards)
+            analysis::rollout::rollout(current, judge, &options.order(self.min_isr), safeguards)
         })?;
         let one_at_a_time = "each partition loses one replica at a time, which may still block its writes";
         (order.verdict, order.counts) = InputFindings::take(&mut notes, &cluster.cluster)

@@ -223,6 +223,8 @@ fn details_in(object: &Object<'_>) -> Result<ClusterFacts<'static>, Error> {
     let reported = object.optional_wide("metadataVersion")?.and_then(KafkaVersion::of_metadata_version);
     let inferred =
         object.optional_text("kafkaVersion", "a release", MAX_NAME_BYTES)?.and_then(KafkaVersion::parse);
+    // A client infers the release from the supported requests, which do not show the patch.
+    let inferred = inferred.map(|version| KafkaVersion::new(version.major, version.minor));
     let mut facts = ClusterFacts::from(Snapshot {
         cluster_id: object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?.map(Into::into),
         kafka_version: reported.or(inferred).map(|version| format!("{version}")),

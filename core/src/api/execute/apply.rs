@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, sync::Arc, vec::Vec};
 
 use super::{
-    inputs::{OBSERVATION, OVERRIDE, RUN, facts_from, labelled, now_from, saved_plan_from},
+    inputs::{OBSERVATION, OVERRIDE, RULE_TOPIC, RUN, facts_from, labelled, now_from, saved_plan_from},
     inspections::{TOPIC_OVERRIDES, accepted_from, inspections_from, overrides_from},
 };
 use crate::{
@@ -25,7 +25,8 @@ const FIELDS: &[Declared] = fields! {
     plan: "savedPlan",
     /// The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would reject.
     failures: "failures",
-    /// The replication throttle in bytes per second.
+    /// The replication throttle in bytes per second. Defaults to that of the journal or the plan, or else to
+    /// `defaultThrottle`.
     throttle: "size",
     /// The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if they are small.
     max_moves_per_broker: "integer",
@@ -41,7 +42,7 @@ const FIELDS: &[Declared] = fields! {
     allow_blocked_writes: "flag",
     /// Whether to remove, at the end, all throttles that no reassignment uses. The plan is then optional.
     clear_throttles: "flag",
-    /// Whether to drop the throttle of the journal.
+    /// Whether to copy without a throttle.
     unthrottled: "flag",
 };
 
@@ -64,6 +65,15 @@ const MEASURED: &[Declared] = fields! {
     write_rates: "writeRates",
 };
 
+const SAFEGUARDS: &[Declared] = fields! {
+    /// The throttle of a run that has no other, which it raises where the writes need more. Defaults to 100 MB/s.
+    default_throttle: "size",
+    /// Whether the plan may leave partitions in fewer racks than before.
+    allow_fewer_racks: "flag",
+    /// Whether the plan may make a broker the leader that a deployment has put in doubt.
+    allow_suspect_leaders: "flag",
+};
+
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "an applyStep request",
     groups: &[
@@ -78,6 +88,8 @@ pub(crate) const SIGNATURE: Signature = Signature {
         parts::MARKS,
         TOPIC_OVERRIDES,
         MEASURED,
+        SAFEGUARDS,
+        RULE_TOPIC,
     ],
     required: &["cluster", "now"],
 };
@@ -96,8 +108,10 @@ impl ApplyRequest {
     fn read(object: &Object<'_>, facts: ClusterFacts<'_>) -> Result<Self, Error> {
         let number = |name, most| object.optional_number(name, most, ErrorCode::InvalidRequest);
         let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
-        let throttle =
-            object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
+        let rate = |name| {
+            object.get(name)?.map(|field| positive(&field, "bytes per second").map(u64::from)).transpose()
+        };
+        let throttle = rate("throttle")?;
         let (mut cluster, rules) = labelled(facts, object)?;
         if let Some(field) = object.get("writeRates")? {
             cluster.write_rates = write_rates_from(&field)?;
@@ -111,7 +125,7 @@ impl ApplyRequest {
             failures: failures_from(object)?,
             rules,
             cancel: object.flag_or("cancel", false)?,
-            throttle: throttle.map(Into::into),
+            throttle,
             max_moves_per_broker: number("maxMovesPerBroker", i32::MAX)?,
             max_disk_percent: number("maxDiskPercent", 100)?,
             max_wait_seconds: number("maxWaitSeconds", i32::MAX)?,
@@ -125,6 +139,10 @@ impl ApplyRequest {
             inspections: object.get("inspections")?.map(|_| inspections_from(object)).transpose()?,
             accept_changes: accepted_from(object)?,
             topic_overrides: overrides_from(object)?,
+            default_throttle: rate("defaultThrottle")?,
+            allow_fewer_racks: object.flag_or("allowFewerRacks", false)?,
+            allow_suspect_leaders: object.flag_or("allowSuspectLeaders", false)?,
+            creates_rule_topic: object.flag_or("createsRuleTopic", false)?,
         })
     }
 }

@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
-    inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from},
+    inputs::{OBSERVATION, OVERRIDE, RULE_TOPIC, RUN, cluster_from, now_from},
     inspections::{self, TOPIC_OVERRIDES, accepted_from, inspections_from, overrides_from},
     offsets::{self, disregard_from, memory_from, readings_from},
     probe::{samples_from, thresholds_from},
@@ -54,7 +54,7 @@ const FIELDS: &[Declared] = fields! {
     samples: "samples",
     /// The limits of the probe's verdict.
     thresholds: "thresholds",
-    /// Why the driver cannot run the probe. This becomes a warning.
+    /// Why the driver cannot run the probe. The deployment is then rejected.
     probe_problem: "text",
     /// Whether the driver has a command that confirms a broker's build.
     has_verify: "flag",
@@ -81,6 +81,15 @@ const LEADER_CANARY: &[Declared] = fields! {
     leader_canary_broker: "integer",
 };
 
+const SAFEGUARDS: &[Declared] = fields! {
+    /// Why the driver cannot create the rule topic. The deployment is then rejected.
+    rule_topic_problem: "text",
+    /// The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster.
+    address: "text",
+    /// Whether an undo may start although the cluster cannot be read, and the journal has not recorded `address`.
+    allow_unseen_cluster: "flag",
+};
+
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "a deployStep request",
     groups: &[
@@ -95,6 +104,8 @@ pub(crate) const SIGNATURE: Signature = Signature {
         inspections::FIELDS,
         TOPIC_OVERRIDES,
         LEADER_CANARY,
+        RULE_TOPIC,
+        SAFEGUARDS,
     ],
     required: &["cluster", "now", "build"],
 };
@@ -109,6 +120,9 @@ impl DeployRequest {
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         SIGNATURE.open(request, |object| {
             let number = |name| object.optional_number(name, i32::MAX, ErrorCode::InvalidRequest);
+            let text = |name, what| {
+                Ok::<_, Error>(object.optional_text(name, what, MAX_NAME_BYTES)?.map(String::from))
+            };
             let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
             let pod = |field: Field<'_>| field.text("a pod's name", MAX_NAME_BYTES).map(String::from);
             let (cluster, rules) = cluster_from(&object)?;
@@ -135,9 +149,7 @@ impl DeployRequest {
                 has_probe: object.flag_or("hasProbe", false)?,
                 samples: samples_from(&object)?,
                 thresholds: thresholds_from(&object)?,
-                probe_problem: object
-                    .optional_text("probeProblem", "a reason", MAX_NAME_BYTES)?
-                    .map(Into::into),
+                probe_problem: text("probeProblem", "a reason")?,
                 has_verify: object.flag_or("hasVerify", false)?,
                 pause_seconds: object.optional_id("pauseSeconds")?.map_or(0, i32::unsigned_abs),
                 canary_only: object.flag_or("canaryOnly", false)?,
@@ -165,6 +177,10 @@ impl DeployRequest {
                 topic_overrides: overrides_from(&object)?,
                 leader_canary: object.flag_or("leaderCanary", false)?,
                 leader_canary_broker: object.optional_id("leaderCanaryBroker")?,
+                creates_rule_topic: object.flag_or("createsRuleTopic", false)?,
+                rule_topic_problem: text("ruleTopicProblem", "a reason")?,
+                address: text("address", "the bootstrap servers")?,
+                allow_unseen_cluster: object.flag_or("allowUnseenCluster", false)?,
             })
         })
     }

@@ -10,7 +10,10 @@ use crate::{
         },
         request::{
             declared::{Declared, fields},
-            inputs::{check_not_withheld, current_from, goal_of_result, plan_from_input, time_from},
+            inputs::{
+                check_not_withheld, current_from, goal_of_result, plan_from_input, rollback_of_result,
+                time_from,
+            },
         },
     },
     error::Error,
@@ -78,7 +81,7 @@ pub(super) fn now_from(object: &Object<'_>) -> Result<u64, Error> {
 pub(super) fn saved_plan_from(field: &Field<'_>) -> Result<SavedPlan, Error> {
     check_not_withheld(field)?;
     let own = match field.value() {
-        Value::Text(text) if Format::of(text) == Some(Format::Generate) => {
+        value if is_generated(value) => {
             let proposed = SavedPlan::new(plan_from_input(field, Some(Half::Proposed), &mut Vec::new())?)?;
             Some(proposed.starting_from(&current_from(field)?.0, None)?)
         }
@@ -91,7 +94,19 @@ pub(super) fn saved_plan_from(field: &Field<'_>) -> Result<SavedPlan, Error> {
         _ => None,
     };
     let plan = own.map_or_else(|| SavedPlan::new(plan_from_input(field, None, &mut Vec::new())?), Ok)?;
-    plan.with_details(&goal_of_result(field)?.into())
+    if plan.has_starting_state() && !plan.is_empty() {
+        return Ok(plan);
+    }
+    // The stored results of earlier releases have both beside the plan.
+    plan.planned_from(&rollback_of_result(field)?).with_details(&goal_of_result(field)?.into())
+}
+
+/// Returns whether an input is a result of `generate`, or the output of `--generate`.
+fn is_generated(value: &Value) -> bool {
+    match value {
+        Value::Text(text) => Format::of(text) == Some(Format::Generate),
+        _ => ["current", "proposed"].iter().all(|name| value.at(name).is_some_and(|it| !it.is_null())),
+    }
 }
 
 pub(super) const OBSERVATION: &[Declared] = fields! {
@@ -106,6 +121,11 @@ pub(super) const OBSERVATION: &[Declared] = fields! {
 pub(super) const OVERRIDE: &[Declared] = fields! {
     /// Whether to go on although the cluster's published rule is unknown, or differs from the given one.
     ignore_cluster_rule: "flag",
+};
+
+pub(super) const RULE_TOPIC: &[Declared] = fields! {
+    /// Whether the cluster has no rule topic in use, and the driver can create the one in the step's `ruleTopic`.
+    creates_rule_topic: "flag",
 };
 
 pub(super) const RUN: &[Declared] = fields! {

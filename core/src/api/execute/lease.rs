@@ -38,6 +38,8 @@ const FIELDS: &[Declared] = fields! {
     release: "flag",
     /// The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release.
     demotions: "text",
+    /// Whether the run has just created the topic. It then records that there is no rule.
+    is_new_topic: "flag",
 };
 
 pub(crate) const SIGNATURE: Signature =
@@ -68,6 +70,7 @@ impl LeaseRequest {
                 take_over: object.flag_or("takeOver", false)?,
                 release: object.flag_or("release", false)?,
                 demotions: object.optional_text("demotions", "a text", MAX_RECORD_BYTES)?.map(String::from),
+                is_new_topic: object.flag_or("isNewTopic", false)?,
             })
         })
     }

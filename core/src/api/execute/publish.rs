@@ -1,6 +1,6 @@
 //! `publishStep`: what to write to a cluster so that it knows its pods and rules.
 
-use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode, named},
     execute::{
-        ActionKind, ClusterAction, Layout, REQUIRED_CONFIGS, RuleLog, RuleRecord, StepStatus, mark_records,
+        ClusterAction, REQUIRED_CONFIGS, RuleLog, RuleRecord, RuleTopicSetup, StepStatus, mark_records,
         rule_record,
     },
     formats::refused,
@@ -254,23 +254,11 @@ impl ClusterModel<'_> {
             }
             return Ok(());
         }
-        let layout = Layout::new(stable, self.topics())?;
-        let ids = named(&layout.replicas);
-        let Some(topic) = topic else {
-            let action = ClusterAction::on(ActionKind::CreateTopic, RULE_TOPIC, 0);
-            step.creation = Some(ClusterAction { assignment: vec![layout.replicas.clone()], ..action });
-            step.topic_configs = layout.configs();
-            step.changes.push(format!("create topic {RULE_TOPIC} on {ids}"));
-            return Ok(());
-        };
-        step.moves = layout.moves(topic);
-        step.changes.extend(
-            (!step.moves.is_empty())
-                .then(|| format!("move topic {RULE_TOPIC}, which holds no rule yet, to {ids}")),
-        );
-        if !step.moves.is_empty() || unfit_topic(topic).is_some() {
-            step.topic_configs = layout.configs();
+        let setup = RuleTopicSetup::new(stable, &self.cluster.marks, self.topics(), topic)?;
+        if setup.creation.is_some() || !setup.moves.is_empty() {
+            step.changes.push(setup.describe());
         }
+        (step.creation, step.moves, step.topic_configs) = (setup.creation, setup.moves, setup.topic_configs);
         Ok(())
     }
 

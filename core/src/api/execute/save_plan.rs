@@ -11,7 +11,6 @@ use crate::{
         },
         request::{
             declared::{Declared, Signature, fields},
-            inputs::rollback_of_result,
             object::missing,
             parts,
         },
@@ -25,7 +24,7 @@ use crate::{
 /// Reads `{plan, current}` and returns the JSON of a [`SavedPlan`](crate::execute::SavedPlan).
 ///
 /// `plan` may be a result of `place`, which needs no `current`. A snapshot also supplies the cluster's id. A planner's
-/// result starts from the assignment that the planner saw, even if `current` has another.
+/// plan starts from the assignment that the planner saw, even if `current` has another.
 ///
 /// # Errors
 /// Returns `INVALID_REQUEST` or a format error, with the field path; `UNKNOWN_TOPIC_OR_PARTITION`.
@@ -34,24 +33,16 @@ pub fn save_plan(request: &Value) -> Result<String, Error> {
 }
 
 const FIELDS: &[Declared] = fields! {
-    /// A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no current topics.
+    /// A plan, the result of a planner, or a result of `place`, which needs no current topics.
     plan: "savedPlan",
 };
 
 pub(crate) const SIGNATURE: Signature =
     Signature { what: "a savePlan request", groups: &[FIELDS, parts::CURRENT], required: &["plan"] };
 
-/// The plan of a request.
-struct PlanToSave {
-    plan: SavedPlan,
-    /// The rollback in a planner's result, which is the assignment that the planner saw. Empty for any other input.
-    planned_from: Plan,
-}
-
-impl Options for PlanToSave {
+impl Options for SavedPlan {
     fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
-        let field = reading.object.required("plan", "a plan")?;
-        Ok(Self { plan: saved_plan_from(&field)?, planned_from: rollback_of_result(&field)? })
+        saved_plan_from(&reading.object.required("plan", "a plan")?)
     }
 }
 
@@ -78,9 +69,8 @@ impl ClusterModel<'_> {
     }
 
     pub(crate) fn save_plan_from(&self, request: &Value) -> Result<String, Error> {
-        let (model, PlanToSave { plan, planned_from }) = self.with_request(&SIGNATURE, request)?;
-        // In a chain of plans, the cluster that saves a result may be from before or after the one that made it.
-        Ok(model.with_starting_state(plan)?.planned_from(&planned_from).to_json())
+        let (model, plan) = self.with_request(&SIGNATURE, request)?;
+        Ok(model.with_starting_state(plan)?.to_json())
     }
 
     fn with_starting_state(&self, plan: SavedPlan) -> Result<SavedPlan, Error> {

@@ -164,7 +164,8 @@ impl ClusterModel<'_> {
         details: &PlacementDetails,
         options: &ImpactOptions,
     ) -> Result<Impact, Error> {
-        self.with_input(plan, names_rows, options, |input| self.reviewed(input, details, options))
+        let details = plan.details_or(details)?;
+        self.with_input(plan, names_rows, options, |input| self.reviewed(input, &details, options))
     }
 
     fn reviewed(

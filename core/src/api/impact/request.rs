@@ -32,7 +32,7 @@ adapter! {
     /// let partition = PartitionState { replicas: vec![1, 2], ..PartitionState::default() };
     /// let topic = TopicState { name: "t".into(), partitions: vec![partition], ..TopicState::default() };
     /// let entry = PlanEntry { topic: "t".into(), replicas: vec![2, 3], ..PlanEntry::default() };
-    /// let (current, plan) = (ClusterState { topics: vec![topic] }, Plan { entries: vec![entry] });
+    /// let (current, plan) = (ClusterState { topics: vec![topic] }, Plan::new(vec![entry]));
     /// let costs = impact(&ImpactRequest::new(RuledCluster::new(cluster), current, plan))?;
     /// assert_eq!((costs.moves.replica_adds, costs.moves.new_rack_adds, costs.leaders.forced_changes), (1, 1, 1));
     /// # Ok::<(), podstripe::Error>(())

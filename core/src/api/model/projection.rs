@@ -55,6 +55,7 @@ impl ClusterModel<'_> {
     /// Returns the errors of [`after`](Self::after).
     pub fn after_with(&self, plan: &Plan, placed: &PlacementDetails) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
+        let placed = &*plan.details_or(placed)?;
         let change = plan.rows();
         let proposal =
             Proposal { creates: true, purpose: Purpose::Project, ..Proposal::new(&change, placed) };
@@ -230,8 +231,7 @@ fn topics_after(current: &ClusterState, plan: &Plan, stopped: &[BrokerId]) -> Cl
             topic.raise_partition_count();
         }
     }
-    let mut added =
-        ClusterState::from_plan(&Plan { entries: planned.into_values().flatten().cloned().collect() });
+    let mut added = ClusterState::from_plan(&Plan::new(planned.into_values().flatten().cloned().collect()));
     for after in added.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
         carry_health(after, None, stopped);
     }

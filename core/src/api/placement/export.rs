@@ -9,7 +9,8 @@ use crate::{
     api::request::inputs::check_not_withheld,
     error::Error,
     formats::{
-        self, check_rows, details_from, placed_client_call, placed_rows, plan_from, rows_of_topic, topic_name,
+        self, check_rows, details_from, origin_from, placed_client_call, placed_rows, plan_from,
+        rows_of_topic, topic_name,
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     planning::place::result::whole_assignment,
@@ -77,7 +78,7 @@ pub(crate) fn planned(value: &Value) -> Result<Plan, Error> {
     if let Some(rows) = object.get("partitions")? {
         if matches!(rows.value(), Value::List(rows) if rows.is_empty()) {
             // A plan of ours that has nothing to do. Kafka's tool would refuse it, and so do the readers of its files.
-            return Ok(Plan::default());
+            return Ok(Plan { origin: origin_from(&root)?, ..Plan::default() });
         }
         let plan = plan_from(&root, &mut Vec::new())?;
         check_rows("placement", &plan)?;

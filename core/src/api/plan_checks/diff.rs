@@ -45,7 +45,7 @@ pub(crate) const SIGNATURE: Signature =
 ///
 /// let plan = |replicas: [i32; 3]| {
 ///     let entry = PlanEntry { topic: "orders".into(), replicas: replicas.into(), ..PlanEntry::default() };
-///     StateOrPlan::Plan(Plan { entries: vec![entry] })
+///     StateOrPlan::Plan(Plan::new(vec![entry]))
 /// };
 /// let found = diff(&DiffRequest::new(plan([0, 2, 1]), plan([2, 3, 0])))?;
 /// assert_eq!(found.summary.replicas_added, 1);

@@ -104,7 +104,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` for an empty plan; `CONFLICTING_POD_RULES`.
     pub fn validate(&self, plan: &Plan, options: &ValidateOptions) -> Result<Validation, Error> {
-        let (rows, details) = (plan.rows(), &options.details);
+        let (rows, details) = (plan.rows(), &*plan.details_or(&options.details)?);
         let creates = options.creates.unwrap_or(details.is_creation);
         if rows.is_empty() && !(creates && details.is_creation) {
             return Err(nothing("plan", "partition"));
@@ -249,7 +249,7 @@ adapter! {
     ///
     /// let entry = PlanEntry { topic: "orders".into(), replicas: vec![1, 99], ..PlanEntry::default() };
     /// let cluster = Cluster::new(vec![Broker::new(1), Broker::new(2)])?;
-    /// let request = ValidateRequest::new(Plan { entries: vec![entry] }).with_cluster(RuledCluster::new(cluster));
+    /// let request = ValidateRequest::new(Plan::new(vec![entry])).with_cluster(RuledCluster::new(cluster));
     /// let found = validate(&request)?;
     /// assert_eq!(found.counts.error, 1);
     /// assert_eq!(found.findings[0].code.name(), "UNKNOWN_BROKER");

@@ -13,7 +13,7 @@ use crate::{
         ValidateRequest, Validation,
         model::{
             cluster::ClusterModel,
-            options::{BYTES, COUNT, DISK_PERCENT, Kind, RATE, options},
+            options::{BYTES, COUNT, DISK_PERCENT, FLAG, Kind, RATE, options},
         },
         plan_checks::validate::ValidateOptions,
         request::{adapter::Facts, declared::Signature, parts},
@@ -22,8 +22,8 @@ use crate::{
     formats::nothing,
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
-    state::{ClusterState, LogDirs, NO_SIZES, PlacementDetails, Plan},
-    value::{Note, Value},
+    state::{ClusterState, LogDirs, NO_SIZES, PlacementDetails, Plan, PlanGoal, PlanOrigin},
+    value::{Decimal, Note, Value},
 };
 
 options! {
@@ -32,26 +32,37 @@ options! {
     /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
     /// error.
     max_disk_percent: Option<u32> = DISK_PERCENT,
-        /// The replication throttle in bytes per second. With replica sizes, it gives each batch a duration.
+        /// The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s.
         throttle: Option<NonZeroU64> = RATE,
         /// The maximum number of partitions in a batch.
         max_partitions: Option<u32> = COUNT,
-        /// The maximum number of replicas that a broker receives in a batch, and that it sends.
+        /// The maximum number of replicas that a broker receives in a batch, and that it sends. If no limit is given, it is
+        /// 5, or more if they are small.
         max_moves_per_broker: Option<u32> = COUNT,
         /// The maximum number of bytes that a batch copies. Needs replica sizes.
         max_bytes: Option<u64> = BYTES,
         /// Whether the partitions that a rule confines to a pod come first or last.
         isolated: Option<Turn> = Kind::new("turn", |field, _| field.choice(&[("first", Turn::First), ("last", Turn::Last)])),
+        /// Whether the batches run without a throttle.
+        unthrottled: bool = FLAG,
     }
 }
 
 impl BatchesOptions {
     fn limits(&self, model: &ClusterModel<'_>) -> Result<BatchLimits, Error> {
-        let Self { max_partitions, max_moves_per_broker, max_bytes, isolated, .. } = *self;
+        let Self { max_partitions, max_moves_per_broker, max_bytes, isolated, unthrottled, .. } = *self;
         model.current()?;
         model.check_byte_limit(max_bytes)?;
         let throttle = self.throttle.map(NonZeroU64::get);
-        Ok(BatchLimits { max_partitions, max_moves_per_broker, max_bytes, throttle, isolated })
+        Ok(BatchLimits {
+            max_partitions,
+            max_moves_per_broker,
+            max_bytes,
+            throttle,
+            isolated,
+            unthrottled,
+            shares_slots: false,
+        })
     }
 }
 
@@ -101,8 +112,11 @@ impl ClusterModel<'_> {
         if rows.is_empty() {
             return Err(nothing("plan", "partition"));
         }
+        let details = &*plan.details_or(details)?;
+        let chosen_throttle = limits.throttle.or(details.throttle);
+        let limits = limits.or_defaults(details.throttle);
         let (current, sizes) = (self.topics().unwrap_or(&none), self.sizes().unwrap_or(&NO_SIZES));
-        let (batches, more, ledger) = self.cluster.judged(|judge| {
+        let (mut batches, more, ledger) = self.cluster.judged(|judge| {
             let judge = (!self.brokers().is_empty()).then_some(judge);
             let disks = &self.disk_limits(max_disk_percent);
             let splitter = Splitter { current, plan, sizes, disks, limits, judge, min_isr: self.min_isr };
@@ -119,6 +133,16 @@ impl ClusterModel<'_> {
             }
             Ok((batches, more, ledger))
         })?;
+        let (context, count) = (&self.origin_context(chosen_throttle)?, batches.len());
+        for (at, batch) in batches.iter_mut().enumerate() {
+            // Only the last batch reaches the goal, and only the rollback of the first one undoes it.
+            let partial = details.goal.partial || at + 1 < count && !details.goal.is_none();
+            let goal = PlanGoal { partial, ..details.goal.clone() };
+            let undoing =
+                if at == 0 { self.cluster.marks.undoing(&goal, &batch.rollback) } else { PlanGoal::NONE };
+            batch.plan.origin = PlanOrigin::new(&batch.rollback, &goal, context);
+            batch.rollback.origin = PlanOrigin::new(&batch.plan, &undoing, context);
+        }
         let change = Proposal {
             creates: false,
             disks: DiskUse::AfterBatches(ledger),
@@ -138,6 +162,7 @@ impl ClusterModel<'_> {
             notes: [notes, more].concat(),
             disks,
             overview: Overview::default(),
+            throttle: limits.throttle.map(Into::into),
         };
         split.summarize();
         Ok(split)
@@ -214,6 +239,8 @@ pub struct Batches {
     pub disks: Vec<BrokerDisk>,
     /// The batches in words: their number, size and time.
     pub overview: Overview,
+    /// The throttle to execute each batch with, in bytes per second, or `None` if there is none.
+    pub throttle: Option<Decimal>,
 }
 
 /// Splits a plan into batches.

@@ -55,7 +55,7 @@ impl Rollback {
     /// Writes the overview, once the notes are complete.
     pub(super) fn summarize(&mut self) {
         let partitions = count_of("partition", self.plan.entries.len());
-        let headline = format!("rollback: restores the current assignment of {partitions}");
+        let headline = format!("rollback: restores the assignment of {partitions}");
         self.overview = Overview::with_notes(headline, Vec::new(), Vec::new(), &self.notes);
     }
 }

@@ -28,7 +28,7 @@ use crate::{
     planning::place::checks::check_racks,
     reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
-    state::{Coverage, Fact, NO_SIZES, Part, takes_replicas},
+    state::{Coverage, Fact, NO_SIZES, OriginContext, Part, PlanOrigin, takes_replicas},
     value::{Value, quoted},
 };
 
@@ -78,7 +78,7 @@ options! {
         to: Option<Vec<BrokerId>> = IDS,
         /// Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
         bytes_only: bool = FLAG,
-        /// The replication throttle in bytes per second. It changes no move, and is only checked against the write rates.
+        /// The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
         throttle: Option<NonZeroU64> = RATE,
     }
 }
@@ -308,6 +308,11 @@ impl ClusterModel<'_> {
 
     pub(in crate::api) fn run(&self, task: &Task) -> Result<Reassigned, Error> {
         let mut planned = self.run_without_overview(task)?;
+        let context = &self.origin_context(task.throttle.map(NonZeroU64::get))?;
+        let goal = planned.goal.clone().unwrap_or_default();
+        planned.plan.origin = PlanOrigin::new(&planned.rollback, &goal, context);
+        let undoing = self.cluster.marks.undoing(&goal, &planned.rollback);
+        planned.rollback.origin = PlanOrigin::new(&planned.plan, &undoing, context);
         planned.notes.extend(self.unlisted_brokers_in_sync());
         if !planned.plan.entries.is_empty() {
             (planned.verdict, planned.counts) = InputFindings::default()
@@ -327,6 +332,10 @@ impl ClusterModel<'_> {
             planned.doubtful = doubts.labels_with(judge, planned.load.iter().map(|it| it.broker).collect());
             Ok(planned)
         })
+    }
+
+    pub(super) fn origin_context(&self, throttle: Option<u64>) -> Result<OriginContext<'_>, Error> {
+        Ok(OriginContext::new(self.current()?, self.details.cluster_id.as_deref(), throttle))
     }
 
     fn plan_input<'a>(&'a self, task: &'a Task, disks: &'a DiskLimits) -> Result<PlanInput<'a>, Error> {

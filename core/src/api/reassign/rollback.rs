@@ -7,10 +7,10 @@ use crate::{
         model::cluster::ClusterModel,
         request::{adapter::adapter, declared::Signature, parts},
     },
-    error::Error,
+    error::{Error, ErrorCode},
     reassign::{self, Rollback},
-    state::{ClusterState, Part, Plan, Row},
-    value::{Note, NoteCode, Value},
+    state::{ClusterState, Marks, Part, PlacementDetails, Plan, PlanOrigin},
+    value::{Note, Value},
 };
 
 pub(crate) const SIGNATURE: Signature = Signature {
@@ -20,21 +20,40 @@ pub(crate) const SIGNATURE: Signature = Signature {
 };
 
 impl ClusterModel<'_> {
-    /// Returns the plan that restores the current assignment after `plan` has run.
+    /// Returns the plan that undoes `plan`. If that has run already, it needs its starting state.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` without topics; `UNKNOWN_TOPIC_OR_PARTITION`.
+    /// Returns `INVALID_REQUEST` without topics, or if the earlier assignment is unknown; `UNKNOWN_TOPIC_OR_PARTITION`.
     pub fn rollback(&self, plan: &Plan) -> Result<Rollback, Error> {
+        self.rollback_with(plan, &PlacementDetails::NONE)
+    }
+
+    /// Like [`rollback`](Self::rollback), with the details of a saved plan.
+    pub(crate) fn rollback_with(&self, plan: &Plan, details: &PlacementDetails) -> Result<Rollback, Error> {
+        let details = &*plan.details_or(details)?;
         let mut rollback = reassign::rollback(self.current()?, plan)?;
-        rollback.notes.splice(..0, self.notes_on(&[Part::Topics]));
-        let (planned, restored) = (plan.rows(), rollback.plan.rows());
-        let is_same = |(left, right): (&Row<'_>, &Row<'_>)| {
-            left.key() == right.key() && left.replicas == right.replicas
-        };
-        if !planned.is_empty() && planned.iter().zip(&restored).all(is_same) {
-            let message = "the cluster already matches the plan, so this undoes nothing; use its state from before the plan";
-            rollback.notes.push(Note::new(NoteCode::InputsConflict, message));
+        let (mut has_begun, mut undoes_something) = (false, plan.entries.is_empty());
+        let current = reassign::current_of(self.current()?, &plan.rows())?;
+        for ((entry, back), (_, now)) in plan.entries.iter().zip(&mut rollback.plan.entries).zip(current) {
+            if let Some(start) = details.start_of(&entry.row()).filter(|_| *now.target() == *entry.replicas) {
+                back.replicas.clone_from(&start.replicas);
+                back.log_dirs = None;
+                has_begun = true;
+            }
+            let names_directory = entry.log_dirs.iter().flatten().any(|dir| dir != "any");
+            undoes_something |=
+                back.replicas != entry.replicas || names_directory && back.log_dirs != entry.log_dirs;
         }
+        if !undoes_something {
+            let message = "plan: the cluster already matches it, and it does not say what it started from; use the \
+                           topics from before it ran";
+            return Err(Error::new(ErrorCode::InvalidRequest, message).with_field("plan"));
+        }
+        let goal = &details.goal;
+        let own = if has_begun { Marks::default().after(goal) } else { Marks::default() };
+        let undoing = self.cluster.marks.without(&own).undoing(goal, &rollback.plan);
+        rollback.plan.origin = PlanOrigin::new(plan, &undoing, &self.origin_context(details.throttle)?);
+        rollback.notes.splice(..0, self.notes_on(&[Part::Topics]));
         rollback.summarize();
         Ok(rollback)
     }
@@ -51,7 +70,7 @@ adapter! {
     ///
     /// let partitions = vec![PartitionState { replicas: vec![1, 2], ..PartitionState::default() }];
     /// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions, ..TopicState::default() }] };
-    /// let plan = Plan { entries: vec![PlanEntry { topic: "t".into(), replicas: vec![2, 3], ..PlanEntry::default() }] };
+    /// let plan = Plan::new(vec![PlanEntry { topic: "t".into(), replicas: vec![2, 3], ..PlanEntry::default() }]);
     /// let back = rollback(&RollbackRequest::new(current, plan))?;
     /// assert_eq!(back.plan.entries[0].replicas, [1, 2]);
     /// # Ok::<(), podstripe::Error>(())

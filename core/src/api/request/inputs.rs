@@ -12,9 +12,9 @@ use crate::{
     error::{Error, ErrorCode},
     execute::{RuleLog, SavedPlan},
     formats::{
-        Half, Hints, Note, Readers, SAVED_PLAN, goal_from, own_json, parse_broker_list, parse_topics_to_move,
-        part_of_result, placement_details_from, plan_from, read_input, reject_empty, topic_name,
-        topics_to_move_from,
+        Half, Hints, Note, Readers, SAVED_PLAN, goal_from, origin_from, own_json, parse_broker_list,
+        parse_topics_to_move, part_of_result, placement_details_from, plan_from, read_input, reject_empty,
+        topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
     state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, PlanGoal, Row},
@@ -138,7 +138,7 @@ pub(crate) fn plan_or_nothing(
     check_not_withheld(field)?;
     let plan = field.value().at("plan").unwrap_or(field.value());
     if half.is_none() && matches!(plan.at("partitions"), Some(Value::List(rows)) if rows.is_empty()) {
-        return Ok(Plan::default());
+        return Ok(Plan { origin: origin_from(&Top::new("plan", plan).field())?, ..Plan::default() });
     }
     read_plan(field, half, notes, readers)
 }
@@ -169,7 +169,7 @@ pub(crate) fn details_of_input(field: &Field<'_>) -> Result<(PlacementDetails, b
     }
 }
 
-/// Reads the goal of a planner's result. Any other input has none.
+/// Reads the goal of a planner's result, for stored results whose plan has no origin. Any other input has none.
 pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
     if field.value().at("rollback").is_none() {
         return Ok(PlanGoal::NONE);
@@ -177,7 +177,7 @@ pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
     field.open_object("a result")?.get("goal")?.as_ref().map_or(Ok(PlanGoal::NONE), goal_from)
 }
 
-/// Reads the rollback of a planner's result. For any other input, it is empty.
+/// Reads the rollback of a planner's result, likewise. For any other input, it is empty.
 pub(crate) fn rollback_of_result(field: &Field<'_>) -> Result<Plan, Error> {
     if !has_items(field.value().at("rollback").and_then(|rollback| rollback.at("partitions"))) {
         return Ok(Plan::default());

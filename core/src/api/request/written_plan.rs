@@ -6,15 +6,23 @@
 use alloc::vec::Vec;
 
 use crate::{
+    formats::ORIGIN_KEYS,
     limits::MAX_PARTITIONS,
-    state::{Plan, PlanEntry, name_fault, partition_repeated},
+    state::{Plan, PlanEntry, PlanOrigin, name_fault, partition_repeated},
     value::Value,
 };
 
 /// Returns the plan that `plan_from` would return without a note, or `None` to leave the data to it.
 #[cfg_attr(hot_paths, optimize(speed))]
 pub(super) fn written_plan(value: &Value) -> Option<Plan> {
-    let [(first, Value::Int(1)), (second, Value::List(rows))] = value.entries() else { return None };
+    let (fields, origin) = match value.entries() {
+        [fields @ .., (last, Value::Text(text))] if ORIGIN_KEYS.contains(&last.as_str()) => {
+            (fields, Some(text))
+        }
+        [fields @ .., (last, Value::Null)] if ORIGIN_KEYS.contains(&last.as_str()) => (fields, None),
+        fields => (fields, None),
+    };
+    let [(first, Value::Int(1)), (second, Value::List(rows))] = fields else { return None };
     if first != "version" || second != "partitions" || rows.is_empty() || rows.len() as u64 > MAX_PARTITIONS {
         return None;
     }
@@ -27,7 +35,8 @@ pub(super) fn written_plan(value: &Value) -> Option<Plan> {
         }
         entries.push(entry);
     }
-    partition_repeated(entries.iter().map(PlanEntry::key)).is_none().then_some(Plan { entries })
+    let is_valid = partition_repeated(entries.iter().map(PlanEntry::key)).is_none();
+    is_valid.then(|| Plan { entries, origin: origin.cloned().map(PlanOrigin) })
 }
 
 #[cfg_attr(hot_paths, optimize(speed))]

@@ -6,7 +6,7 @@ use super::{
     adopt::adopt,
     create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
-    goal::{records, with_follow_up},
+    goal::{with_follow_up, with_records},
     handovers,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
     leftovers::leftovers,
@@ -19,8 +19,9 @@ use super::{
 };
 use crate::{
     analysis::{
-        COMFORTABLE_PERCENT, Consent, DiskLimits, Finding, FindingCode, InputFindings, NotChecked, Proposal,
-        Purpose, RECREATED, Reassignment, Review, Severity, check_throttle, implied_goal, staleness,
+        COMFORTABLE_PERCENT, Consent, DEFAULT_SLOTS, DEFAULT_THROTTLE, DiskLimits, Finding, FindingCode,
+        InputFindings, NotChecked, Proposal, Purpose, RECREATED, Reassignment, Review, Severity,
+        check_throttle, implied_goal, staleness,
     },
     error::{Error, count_of, named},
     execute::{
@@ -30,13 +31,11 @@ use crate::{
         observed::{Observed, partition},
         saved_plan::Target,
     },
-    placement::RULE_TOPIC,
     planning::ruled_cluster::RuledCluster,
-    state::{Fact, Plan, Row, missing},
+    state::{Fact, PlacementDetails, Plan, Row, missing},
     value::ToJson,
 };
 
-const MOVES_PER_BROKER: u32 = 5;
 const CLEAR: &str = "remove the throttles that no reassignment uses";
 
 /// The first step of a run.
@@ -99,11 +98,14 @@ fn validate(
     }
     let (mut run, adopted) = new_run(request, observed, plan, &targets);
     let pace = Pace::of(&run);
-    let mut progress = progress(&survey(&mut run.topics, observed), observed.sizes, request.throttle, pace);
+    let mut progress = progress(&survey(&mut run.topics, observed), observed.sizes, run.throttle, pace);
     progress.bytes = progress.bytes_left;
     run.bytes = progress.bytes.and_then(|bytes| bytes.get().try_into().ok());
     if open.is_empty() {
-        return Ok(ApplyStep { progress, ..without_moves(request, observed, run, remaining.finding()) });
+        return Ok(ApplyStep {
+            progress,
+            ..without_moves(request, observed, ruled, run, remaining.finding())?
+        });
     }
     match handovers::compare(request, observed, &run) {
         Compared::Needs(work) => return Ok(handovers::asking_for(work)),
@@ -117,11 +119,19 @@ fn validate(
         run.goal = goal;
         run.set_version();
     }
-    findings.extend(check_throttle(&rows, observed.state, observed.sizes, run.throttle, Severity::Error));
+    findings.extend(check_throttle(
+        &rows,
+        observed.state,
+        observed.sizes,
+        run.chosen_throttle(),
+        Severity::Error,
+    ));
     let purpose = Purpose::Apply(Consent {
         factor_change: request.allow_replication_factor_change,
         broken_rule: request.allow_isolation_violations,
         blocked_writes: request.allow_blocked_writes,
+        fewer_racks: request.allow_fewer_racks,
+        suspect_leaders: request.allow_suspect_leaders,
         running_moves: adopted > 0,
         is_forecast: false,
     });
@@ -143,7 +153,7 @@ fn validate(
         let skips_validation = !new.is_empty() && known.ignores_validate_only();
         review.not_checked.retain(|check| *check != NotChecked::POLICIES);
         review.not_checked.extend(skips_validation.then_some(NotChecked::VALIDATION));
-        review.findings.extend(unreadable_facts(request, observed, &moved));
+        review.findings.extend(unreadable_facts(&run, observed, &moved));
         review.findings.append(&mut findings);
         let step = if review.findings.iter().any(|finding| finding.severity == Severity::Error) {
             ApplyStep::rejected(review.findings, Some(judge))
@@ -163,14 +173,15 @@ fn validate(
         return Ok(step);
     }
     let rollback = reversed(&targets, run.cluster_id.clone());
-    let goal = ruled.marks.undoing(&plan.goal, common_factor(&rollback));
-    let rollback = rollback.with_details(&goal.into())?;
+    let rows_back: Vec<Row<'_>> = rollback.partitions.iter().map(Target::row).collect();
+    let mut details = PlacementDetails::from(ruled.marks.undoing(&plan.goal, &Plan::of(&rows_back)));
+    details.throttle = run.chosen_throttle();
+    let rollback = rollback.with_details(&details)?;
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
         rollback: (!rows.is_empty()).then(|| rollback.to_json()),
-        records: records(observed, &run.goal),
-        journal: Some(ApplyJournal(run)),
-        ..step
+        throttle: run.throttle.map(Into::into),
+        ..with_records(step, request, observed, ruled, run)?
     })
 }
 
@@ -186,13 +197,16 @@ pub(super) fn new_run(
         .filter_map(|it| topic_run(it, plan))
         .collect();
     let adopted = topics.iter_mut().map(|topic| adopt(topic, observed)).sum();
+    let chosen = request.throttle.or(plan.throttle.filter(|_| !request.unthrottled));
+    let raises_throttle = chosen.is_none() && !request.unthrottled;
     let mut run = Run {
         podstripe_apply: 0,
         cluster_id: observed.snapshot.cluster_id.clone(),
         plan: plan.digest(),
         phase: Phase::Moving,
-        throttle: request.throttle,
-        max_moves_per_broker: request.max_moves_per_broker.unwrap_or(MOVES_PER_BROKER),
+        throttle: if raises_throttle { request.default_throttle.or(Some(DEFAULT_THROTTLE)) } else { chosen },
+        raises_throttle,
+        max_moves_per_broker: request.max_moves_per_broker.unwrap_or(DEFAULT_SLOTS),
         max_disk_percent: request
             .max_disk_percent
             .or((!request.cluster.disks.is_empty()).then_some(COMFORTABLE_PERCENT)),
@@ -220,30 +234,31 @@ pub(super) fn new_run(
 fn without_moves(
     request: &ApplyRequest,
     observed: &Observed<'_>,
+    ruled: &RuledCluster,
     run: Run,
     settled: Option<Finding>,
-) -> ApplyStep {
+) -> Result<ApplyStep, Error> {
     let is_creation = !request.clear_throttles && request.plan.as_ref().is_some_and(SavedPlan::only_creates);
     let leftovers = if is_creation { Vec::from_iter(settled) } else { leftovers(observed) };
-    let records = records(observed, &run.goal);
-    let step = if request.clear_throttles && !leftovers.is_empty() {
-        ApplyStep { records, ..ApplyStep::new(StepStatus::Confirm, CLEAR).with_findings(leftovers, None) }
-    } else if !records.is_empty() && observed.topics.contains_key(RULE_TOPIC) {
-        let message = format!(
-            "record in topic {RULE_TOPIC} that {}; no partition has to change",
-            run.goal.marks_text()
-        );
-        ApplyStep { records, ..ApplyStep::new(StepStatus::Confirm, message) }
-    } else if !run.rates.is_empty() {
-        ApplyStep::new(StepStatus::Running, "restoring the throttles of the previous run")
+    if request.clear_throttles && !leftovers.is_empty() {
+        let step = ApplyStep::new(StepStatus::Confirm, CLEAR).with_findings(leftovers, None);
+        return with_records(step, request, observed, ruled, run);
+    }
+    let question = ApplyStep::new(StepStatus::Confirm, "no partition has to change");
+    let question = with_records(question, request, observed, ruled, run.clone())?;
+    if !question.records.is_empty() {
+        return Ok(question);
+    }
+    Ok(if !run.rates.is_empty() {
+        let step = ApplyStep::new(StepStatus::Running, "restoring the throttles of the previous run");
+        ApplyStep { journal: Some(ApplyJournal(run)), ..step }
     } else if request.plan.is_none() {
-        return ApplyStep::new(StepStatus::Done, "no unused throttle was found");
+        ApplyStep::new(StepStatus::Done, "no unused throttle was found")
     } else {
         let prefix = if is_creation { "nothing to create: " } else { "" };
         let step = ApplyStep::new(StepStatus::Done, format!("{prefix}the cluster already matches the plan"));
-        return with_follow_up(step.with_findings(leftovers, None), request, observed, &run.goal);
-    };
-    ApplyStep { journal: Some(ApplyJournal(run)), ..step }
+        with_follow_up(step.with_findings(leftovers, None), request, observed, &run.goal)
+    })
 }
 
 /// Returns the targets that differ from their starting state, and the indexes of those not reached yet. Adds a finding
@@ -324,6 +339,7 @@ fn topic_run(targets: &[Target], plan: &SavedPlan) -> Option<TopicRun> {
         error: None,
         keeps_throttle: false,
         low: None,
+        growth: None,
     };
     let moves = targets.iter().map(entry).collect();
     let (name, id) = (first.topic.clone(), first.topic_id.clone());
@@ -332,7 +348,7 @@ fn topic_run(targets: &[Target], plan: &SavedPlan) -> Option<TopicRun> {
 }
 
 /// Returns the facts that a run needs and cannot read.
-fn unreadable_facts(request: &ApplyRequest, observed: &Observed<'_>, moved: &[&Target]) -> Vec<Finding> {
+fn unreadable_facts(run: &Run, observed: &Observed<'_>, moved: &[&Target]) -> Vec<Finding> {
     let (mut findings, mut copying) = (Vec::new(), Vec::new());
     for target in moved {
         let Some(topic) = observed.topics.get(target.topic.as_str()) else { continue };
@@ -347,10 +363,10 @@ fn unreadable_facts(request: &ApplyRequest, observed: &Observed<'_>, moved: &[&T
         }
     }
     let hidden = unreadable(observed, copying.iter());
-    if request.throttle.is_some() && !hidden.is_empty() {
+    if run.throttle.is_some() && !hidden.is_empty() {
         let message = format!(
             "cannot read the throttles of {}, so they could not be restored; check that the brokers respond, and \
-             grant the DescribeConfigs permission on the cluster",
+             grant the DescribeConfigs permission on the cluster. Or set unthrottled to copy at full speed",
             named(&hidden)
         );
         findings.push(Finding::new(FindingCode::PartialView, Severity::Error, message).with_brokers(hidden));
@@ -372,12 +388,6 @@ fn summary(moved: &[&Target], new: &[&Target], adopted: usize, clears_throttles:
     parts.extend(summary_of_creations(new, Tense::Future));
     parts.extend(clears_throttles.then(|| CLEAR.into()));
     parts.join("; ")
-}
-
-/// Returns the number of replicas that a plan gives its partitions, if it is the same for all.
-fn common_factor(plan: &SavedPlan) -> Option<u32> {
-    let factor = plan.partitions.first()?.replicas.len();
-    u32::try_from(factor).ok().filter(|_| plan.partitions.iter().all(|it| it.replicas.len() == factor))
 }
 
 /// Returns the plan that undoes the reassignments. Partitions cannot be removed from a topic.

@@ -17,8 +17,7 @@ pub(super) fn check_directories(plan: &SavedPlan, observed: &Observed<'_>) -> Re
         replicas: target.replicas.clone(),
         log_dirs: target.log_dirs.clone(),
     };
-    let named =
-        Plan { entries: plan.partitions.iter().filter(|it| it.log_dirs.is_some()).map(entry).collect() };
+    let named = Plan::new(plan.partitions.iter().filter(|it| it.log_dirs.is_some()).map(entry).collect());
     if named.entries.is_empty() {
         return Ok(Vec::new());
     }

@@ -2,25 +2,56 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{request::ApplyRequest, result::ApplyStep};
+use super::{
+    journal::{ApplyJournal, Run},
+    request::ApplyRequest,
+    result::ApplyStep,
+};
 use crate::{
     analysis::{Finding, FindingCode, KafkaVersion, Severity, incomplete_drain},
     cluster::BrokerId,
-    error::{are, named},
-    execute::{RuleRecord, StepStatus, mark_records, observed::Observed},
-    state::{CORDONED_LOG_DIRS, Marks, PlanGoal, broker_list_text, ids_where, takes_replicas},
+    error::{Error, are, named},
+    execute::{RuleTopicSetup, StepStatus, mark_records, observed::Observed},
+    placement::RULE_TOPIC,
+    planning::ruled_cluster::RuledCluster,
+    state::{
+        CORDONED_LOG_DIRS, Marks, PROBE_TOPIC, PlanGoal, Published, broker_list_text, ids_where,
+        takes_replicas,
+    },
 };
 
 /// The first release in which log directories can be cordoned (KIP-1066).
 const CORDONS: KafkaVersion = KafkaVersion::new(4, 3);
 
-/// Returns the records that bring the rule topic in line with a goal.
-pub(super) fn records(observed: &Observed<'_>, goal: &PlanGoal) -> Vec<RuleRecord> {
-    let Some(published) = &observed.snapshot.settings.published else { return Vec::new() };
-    mark_records(published, &published.marks().after(goal))
+/// Completes the question before a run with its journal, and with what brings the rule topic in line with its goal.
+pub(super) fn with_records(
+    mut step: ApplyStep,
+    request: &ApplyRequest,
+    observed: &Observed<'_>,
+    ruled: &RuledCluster,
+    run: Run,
+) -> Result<ApplyStep, Error> {
+    let goal = &run.goal;
+    if request.creates_rule_topic && !Marks::default().after(goal).is_empty() {
+        step.rule_topic =
+            ruled.judged(|judge| RuleTopicSetup::for_run(observed.state, &judge.pursuing(goal), &[]))?;
+    }
+    let none = Published::default();
+    let published = observed.snapshot.settings.published.as_ref();
+    let published = published.filter(|_| observed.topics.contains_key(RULE_TOPIC));
+    if let Some(published) = published.or(step.rule_topic.as_ref().map(|_| &none)) {
+        step.records = mark_records(published, &published.marks().after(goal));
+    }
+    if let Some(setup) = &step.rule_topic {
+        step.message =
+            format!("{}; {}, and record there that {}", step.message, setup.describe(), goal.marks_text());
+    } else if !step.records.is_empty() {
+        step.message = format!("{}; record in topic {RULE_TOPIC} that {}", step.message, goal.marks_text());
+    }
+    Ok(ApplyStep { journal: Some(ApplyJournal(run)), ..step })
 }
 
-/// Adds what a finished run has left to do.
+/// Adds what a finished run has left to do. A drain that has left a replica fails, unless it was meant to be partial.
 pub(super) fn with_follow_up(
     mut step: ApplyStep,
     request: &ApplyRequest,
@@ -31,15 +62,38 @@ pub(super) fn with_follow_up(
         return step;
     }
     let mut findings = core::mem::take(&mut step.findings);
-    let severity = if goal.partial { Severity::Info } else { Severity::Warning };
-    if let Some(finding) = incomplete_drain(goal.retires(), &[], observed.state, severity) {
-        step.message = format!("{}, but replicas remain on {}", step.message, named(&finding.brokers));
+    let severity = if goal.partial { Severity::Info } else { Severity::Error };
+    let incomplete = incomplete_drain(goal.retires(), &[], observed.state, severity);
+    if let Some(finding) = incomplete.or_else(|| hidden_replicas(observed, goal.retires(), severity)) {
+        let advice = if goal.partial { "" } else { "; plan the drain again before you stop a broker" };
+        step.message =
+            format!("{}, but replicas remain on {}{advice}", step.message, named(&finding.brokers));
+        step.status = if goal.partial { StepStatus::Done } else { StepStatus::Stopped };
         findings.push(finding);
     } else {
         findings.extend(cordon(observed, goal.retires()));
     }
     findings.extend(unrecorded(&observed.marks(request.rules.as_ref()), goal));
     step.with_findings(findings, None)
+}
+
+/// Reports the emptied brokers that have logs of topics which this user may not describe.
+fn hidden_replicas(observed: &Observed<'_>, emptied: &[BrokerId], severity: Severity) -> Option<Finding> {
+    if observed.snapshot.has_all_topics() {
+        return None;
+    }
+    let is_hidden = |name: &str| {
+        !observed.topics.contains_key(name) && ![PROBE_TOPIC, "__cluster_metadata"].contains(&name)
+    };
+    let logs = observed.sizes.topics().filter(|(name, _)| is_hidden(name)).flat_map(|(_, logs)| logs);
+    let hosts: Vec<BrokerId> = logs.map(|log| observed.sizes.broker_of(log)).collect();
+    let ids: Vec<BrokerId> = emptied.iter().copied().filter(|id| hosts.contains(id)).collect();
+    let message = format!(
+        "the drain of {} is incomplete, with logs of topics that this user may not describe; grant the Describe permission \
+         on all topics",
+        named(&ids)
+    );
+    (!ids.is_empty()).then(|| Finding::new(FindingCode::DrainIncomplete, severity, message).with_brokers(ids))
 }
 
 /// Says how to record a goal that neither the rule topic nor the settings reflect.

@@ -14,11 +14,19 @@ use crate::{
 };
 
 /// The newest format version.
-const VERSION: u32 = 5;
+const VERSION: u32 = 6;
 
 journal! {
     /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
     ApplyJournal(pub(super) Run), "podstripeApply", "apply", "journal"
+}
+
+impl ApplyJournal {
+    /// Returns whether its run has not ended, and so needs its plan to resume.
+    #[must_use]
+    pub fn is_unfinished(&self) -> bool {
+        self.0.phase != Phase::Closed
+    }
 }
 
 /// The number of consecutive snapshots that must agree before a conclusion is final.
@@ -72,6 +80,9 @@ pub(super) struct Run {
     /// The losses of records that the user has accepted.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(super) accepted: BTreeSet<String>,
+    /// Whether `throttle` is the default, which the run raises where the writes need more.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub(super) raises_throttle: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -142,6 +153,22 @@ pub(super) struct Move {
     /// The progress of the copy, while it runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) low: Option<Low>,
+    /// The writes to the partition, while it moves under the default throttle.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) growth: Option<Growth>,
+}
+
+/// The growth of a leader's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct Growth {
+    /// The leader and the size of its log at the time `at`.
+    pub(super) leader: BrokerId,
+    pub(super) size: u64,
+    pub(super) at: u64,
+    /// The bytes that were added in `seconds`.
+    pub(super) bytes: u64,
+    pub(super) seconds: u64,
 }
 
 /// The lowest backlog of a move so far.
@@ -171,8 +198,10 @@ pub(super) enum Mark {
 impl Run {
     /// Sets the oldest version that holds the run, so that older releases can resume as many runs as possible.
     pub(super) fn set_version(&mut self) {
-        self.podstripe_apply = if !self.accepted.is_empty() {
+        self.podstripe_apply = if self.raises_throttle {
             VERSION
+        } else if !self.accepted.is_empty() {
+            5
         } else if !self.goal.is_none() {
             4
         } else if self.topics.iter().any(|topic| !topic.configs.is_empty()) {
@@ -180,6 +209,11 @@ impl Run {
         } else {
             2
         };
+    }
+
+    /// Returns the throttle, unless it is the default.
+    pub(super) fn chosen_throttle(&self) -> Option<u64> {
+        self.throttle.filter(|_| !self.raises_throttle)
     }
 
     pub(super) fn accepts_loss_in(&self, topic: &str) -> bool {

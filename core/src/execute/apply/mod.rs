@@ -31,3 +31,4 @@ mod throttles;
 mod transitions;
 mod window;
 mod work;
+mod writes;

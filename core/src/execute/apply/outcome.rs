@@ -151,10 +151,12 @@ pub(super) fn conclusion(
     observed: &Observed<'_>,
     progress: &ApplyProgress,
     mut findings: Vec<Finding>,
+    raised_throttles: Option<Finding>,
 ) -> ApplyStep {
     let has_unfinished = !findings.is_empty();
     let is_clean = !report_unrestored(run, observed, &mut findings) && !has_unfinished;
     findings.extend(leftovers(observed));
+    findings.extend(raised_throttles);
     let count = if progress.partitions == 0 {
         "no partition had to change".into()
     } else {

@@ -4,11 +4,8 @@
 //! can be copied in a second. A limit that the user sets is exact: each move then takes a whole slot.
 
 use super::journal::Run;
+use crate::analysis::{SLOT_SHARES, slot_shares};
 
-/// The most small replicas in one slot.
-const SHARES: u64 = 200;
-/// The bytes that a slot is assumed to copy in a second without a throttle.
-const UNTHROTTLED_BYTES: u64 = 16 << 20;
 /// The elections that a shared slot allows in one step.
 const ELECTIONS_PER_SLOT: u64 = 10;
 /// The time from starting a move to seeing that it has ended, at best.
@@ -18,30 +15,32 @@ const ROUND_SECONDS: u64 = 2;
 #[derive(Clone, Copy)]
 pub(super) struct Pace {
     slots: u64,
-    /// The bytes that fill a slot, or `None` if slots are not shared.
-    slot_bytes: Option<u64>,
+    shares_slots: bool,
+    throttle: Option<u64>,
 }
 
 impl Pace {
     pub(super) fn of(run: &Run) -> Self {
-        let slot_bytes = run.shares_slots.then(|| run.throttle.unwrap_or(UNTHROTTLED_BYTES).max(1));
-        Self { slots: run.max_moves_per_broker.max(1).into(), slot_bytes }
+        Self {
+            slots: run.max_moves_per_broker.max(1).into(),
+            shares_slots: run.shares_slots,
+            throttle: run.throttle,
+        }
     }
 
     /// Returns the shares that a broker has for sending, and for receiving.
     pub(super) const fn capacity(self) -> u64 {
-        self.slots * SHARES
+        self.slots * SLOT_SHARES
     }
 
     /// Returns the shares that copying one replica takes.
     pub(super) fn cost(self, size: Option<u64>) -> u64 {
-        let shares = size.zip(self.slot_bytes).map(|(size, full)| size.saturating_mul(SHARES).div_ceil(full));
-        shares.unwrap_or(SHARES).clamp(1, SHARES)
+        if self.shares_slots { slot_shares(size, self.throttle) } else { SLOT_SHARES }
     }
 
     /// Returns the most leaderships that a broker gains, and loses, in one step.
     pub(super) const fn elections(self) -> u64 {
-        if self.slot_bytes.is_some() { self.slots * ELECTIONS_PER_SLOT } else { self.slots }
+        if self.shares_slots { self.slots * ELECTIONS_PER_SLOT } else { self.slots }
     }
 
     /// Returns the least time in which a broker's slots can pass this many shares.

@@ -31,7 +31,8 @@ pub struct ApplyRequest {
     pub rules: Option<RuledCluster>,
     /// Whether to cancel the run. Without an unfinished one, the moves in progress that match `plan` are cancelled.
     pub cancel: bool,
-    /// The replication throttle in bytes per second. Defaults to that of the journal, or none.
+    /// The replication throttle in bytes per second. Defaults to that of the journal, then to that of the plan, and then
+    /// to `default_throttle`.
     pub throttle: Option<u64>,
     /// The most replicas that a broker sends, and receives, at a time. Defaults to that of the journal. Without
     /// one, each broker has 5 slots, which small partitions share.
@@ -48,7 +49,7 @@ pub struct ApplyRequest {
     pub allow_blocked_writes: bool,
     /// Whether to remove, at the end, all throttles that no reassignment uses. The plan is then optional.
     pub clear_throttles: bool,
-    /// Whether to drop the throttle of the journal. `throttle` takes precedence.
+    /// Whether to copy without a throttle. `throttle` takes precedence.
     pub unthrottled: bool,
     /// Whether to go on although the cluster's published rule is unknown, or differs from `rules`.
     pub ignore_cluster_rule: bool,
@@ -63,6 +64,14 @@ pub struct ApplyRequest {
     /// The names of the configs that each topic of the snapshot sets itself, by the source that Kafka states. For a topic
     /// that is not listed, a retention that equals some broker's default is taken as inherited.
     pub topic_overrides: BTreeMap<String, Vec<String>>,
+    /// The throttle of a run that has no other, which it raises where the writes need more. Defaults to 100 MB/s.
+    pub default_throttle: Option<u64>,
+    /// Whether the plan may leave partitions in fewer racks than before.
+    pub allow_fewer_racks: bool,
+    /// Whether the plan may make a broker the leader that a deployment has put in doubt.
+    pub allow_suspect_leaders: bool,
+    /// Whether the cluster has no rule topic in use, and the driver can create the one in the step's `rule_topic`.
+    pub creates_rule_topic: bool,
 }
 
 impl ApplyRequest {
@@ -92,6 +101,10 @@ impl ApplyRequest {
             inspections: None,
             accept_changes: Vec::new(),
             topic_overrides: BTreeMap::new(),
+            default_throttle: None,
+            allow_fewer_racks: false,
+            allow_suspect_leaders: false,
+            creates_rule_topic: false,
         }
     }
 }

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::journal::ApplyJournal;
 use crate::{
     analysis::{BrokerDisk, Cause, Counts, Finding, Judge, NotChecked, Verdict, causes},
-    execute::{ClusterAction, InspectionWork, RuleRecord, StepStatus},
+    execute::{ClusterAction, InspectionWork, RuleRecord, RuleTopicSetup, StepStatus},
     state::Plan,
     value::Decimal,
 };
@@ -37,7 +37,8 @@ pub struct ApplyStep {
     pub verdict: Verdict,
     /// The number of findings of each severity.
     pub counts: Counts,
-    /// Before a run, the findings from validating the plan. After it, what was left undone.
+    /// Before a run, the findings from validating the plan. During it, a throttle that was just raised. After it, what
+    /// was left undone.
     pub findings: Vec<Finding>,
     /// The causes of the findings, most harmful first.
     pub causes: Vec<Cause>,
@@ -64,6 +65,12 @@ pub struct ApplyStep {
     /// If set, read this from the brokers, and repeat the call with the answers added to `inspections`. Store nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub inspecting: Option<InspectionWork>,
+    /// With the status `confirm`, the throttle that the run starts with, in bytes per second. `None` if it has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub throttle: Option<Decimal>,
+    /// With the status `confirm`, the rule topic to create before the `records` are written.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rule_topic: Option<RuleTopicSetup>,
 }
 
 /// The progress of a run.

@@ -19,6 +19,7 @@ use super::{
     throttles::Throttled,
     transitions::{Intent, interrupted},
     work::Work,
+    writes::raised_throttles,
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity, Sizes, check_throttle},
@@ -121,7 +122,7 @@ fn resume(request: &ApplyRequest, observed: &Observed<'_>, run: &Run) -> Result<
             &rows,
             observed.state,
             observed.sizes,
-            run.throttle,
+            run.chosen_throttle(),
             Severity::Warning,
         ));
     }
@@ -169,8 +170,12 @@ fn advance(request: &ApplyRequest, observed: &Observed<'_>, mut run: Run) -> App
     let mut work = Work::new(&mut run, observed, &mut moves, request.now);
     let progress = measure(&mut run, &moves, observed.sizes, &work, request.now);
 
-    let throttled =
-        if work.is_over { Throttled::default() } else { Throttled::of(&moves, run.throttle.is_some()) };
+    let throttled = if work.is_over {
+        Throttled::default()
+    } else {
+        Throttled::of(&mut moves, &run, observed, request.now)
+    };
+    let raised_before = raised_throttles(&run);
     let mut throttling = throttled.actions(&mut run, &mut topics, observed, work.is_over);
     run.topics = topics;
     // Only a snapshot of all topics shows which throttles are unused.
@@ -181,7 +186,11 @@ fn advance(request: &ApplyRequest, observed: &Observed<'_>, mut run: Run) -> App
     work.actions.splice(0..0, throttling);
 
     let Work { is_over, is_paused, is_watching, .. } = work;
-    let step = run.decide(request, observed, work, &progress);
+    let newly_raised = raised_throttles(&run).filter(|raised| Some(raised) != raised_before.as_ref());
+    let mut step = run.decide(request, observed, work, &progress);
+    if let Some(finding) = newly_raised {
+        step = step.with_findings([finding].into(), None);
+    }
     let is_routine =
         run.phase == Phase::Moving && step.status == StepStatus::Running && !is_over && !is_paused;
     let next_topics = next_topics(&mut run, observed, request.now, is_routine, is_watching);

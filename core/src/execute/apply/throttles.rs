@@ -2,7 +2,8 @@
 //!
 //! Kafka throttles a copy only if the brokers have a rate and the topic lists the replica. The run adds a move's entries
 //! just before it starts and removes them when it ends, so the lists stay short and finished partitions recover at full
-//! speed. Entries and rates that someone else sets in the meantime are kept.
+//! speed. Entries and rates that someone else sets in the meantime are kept. A broker has one rate for all reassignments, so
+//! the default throttle also keeps a rate that someone else's reassignment uses.
 
 use alloc::{
     collections::BTreeSet,
@@ -14,8 +15,10 @@ use alloc::{
 use super::{
     journal::{AGREEING, Move, Run, SavedRate, Side, TopicRun},
     survey::{Position, Tracked, topic_of},
+    writes::{measure, sufficient_rate},
 };
 use crate::{
+    analysis::{Direction, ThrottleUse},
     cluster::BrokerId,
     execute::{ActionKind, ClusterAction, observed::Observed},
     state::{FOLLOWER_RATE, Fact, LEADER_RATE, THROTTLED_REPLICAS, missing},
@@ -59,15 +62,15 @@ pub(super) fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> Clus
     }
 }
 
-/// Sets the rates of these brokers, except those that are down, and saves the values that they replace.
+/// Sets the rates of the throttled brokers, except those that are down, and saves the values that they replace.
 fn set_rates(
     saved: &mut Vec<SavedRate>,
     observed: &Observed<'_>,
-    brokers: &BTreeSet<BrokerId>,
-    throttle: u64,
+    throttled: &Throttled,
+    base: u64,
 ) -> Vec<ClusterAction> {
     let mut actions = Vec::new();
-    for (broker, side) in brokers.iter().flat_map(|id| SIDES.map(|side| (*id, side))) {
+    for (broker, side) in throttled.brokers.iter().flat_map(|id| SIDES.map(|side| (*id, side))) {
         let Some(now) = rate(observed, broker, side) else { continue };
         let at = saved.iter().position(|it| (it.broker, it.side) == (broker, side)).unwrap_or_else(|| {
             saved.push(SavedRate { broker, side, before: now, ours: Vec::new() });
@@ -79,8 +82,11 @@ fn set_rates(
             None => entry.before = None,
             // Someone has changed the rate during the run, perhaps to relieve the broker.
             Some(rate) if now != entry.before && !entry.ours.contains(&rate) => continue,
+            Some(_) if entry.ours.is_empty() && throttled.shared.contains(&broker) => continue,
             Some(_) => {}
         }
+        let direction = if side == Side::Leader { Direction::Out } else { Direction::In };
+        let throttle = sufficient_rate(base, throttled.writes.on((broker, direction)));
         if now != Some(throttle) {
             if !entry.ours.contains(&throttle) {
                 entry.ours.push(throttle);
@@ -188,17 +194,32 @@ fn update_lists(
 pub(super) struct Throttled {
     brokers: BTreeSet<BrokerId>,
     partitions: BTreeSet<(String, i32)>,
+    /// Under the default throttle, what the writes to these partitions use of it.
+    writes: ThrottleUse,
+    /// Under the default throttle, the brokers of the reassignments that this run has not throttled.
+    shared: BTreeSet<BrokerId>,
 }
 
 impl Throttled {
-    pub(super) fn of(moves: &[Tracked<'_, '_>], has_throttle: bool) -> Self {
-        let mut throttled = Self::default();
-        for Tracked { name, entry, position, .. } in moves {
-            let copies = || !entry.from.is_empty() && !missing(&entry.to, &entry.from).is_empty();
-            if (has_throttle || entry.keeps_throttle) && *position == Position::Running && copies() {
+    pub(super) fn of(moves: &mut [Tracked<'_, '_>], run: &Run, observed: &Observed<'_>, time: u64) -> Self {
+        let (mut throttled, mut own) = (Self::default(), BTreeSet::new());
+        for Tracked { name, entry, .. } in moves.iter().filter(|it| it.position == Position::Running) {
+            let copies = !entry.from.is_empty() && !missing(&entry.to, &entry.from).is_empty();
+            if (run.throttle.is_some() || entry.keeps_throttle) && copies {
                 throttled.brokers.extend(entry.from.iter().chain(&entry.to));
                 throttled.partitions.insert((String::from(*name), entry.partition));
             }
+            if !entry.keeps_throttle {
+                own.insert((*name, entry.partition));
+            }
+        }
+        if run.raises_throttle {
+            for (topic, now) in observed.partitions().filter(|(_, now)| now.is_moving()) {
+                if !own.contains(&(topic.name.as_str(), now.partition)) {
+                    throttled.shared.extend(&now.replicas);
+                }
+            }
+            throttled.writes = measure(moves, observed, time);
         }
         throttled
     }
@@ -211,7 +232,7 @@ impl Throttled {
         observed: &Observed<'_>,
         is_over: bool,
     ) -> Vec<ClusterAction> {
-        let rates = run.throttle.map(|rate| set_rates(&mut run.rates, observed, &self.brokers, rate));
+        let rates = run.throttle.map(|rate| set_rates(&mut run.rates, observed, self, rate));
         let mut actions = rates.unwrap_or_default();
         for topic in topics {
             let range = self.partitions.range((topic.name.clone(), 0)..=(topic.name.clone(), i32::MAX));

@@ -28,6 +28,7 @@ use super::{
     result::{ApplyProgress, ApplyStep},
     throttles::forget_restored,
     work::{OTHERS_FIRST, Work},
+    writes::raised_throttles,
 };
 use crate::execute::{StepStatus, observed::Observed};
 
@@ -87,10 +88,11 @@ impl Run {
     /// Takes the options that a call gives. For a new driver, all time limits and counts of failures start again.
     pub(super) fn adopt_options(&mut self, request: &ApplyRequest) {
         self.accepted.extend(request.accept_changes.iter().cloned());
-        self.set_version();
         if request.throttle.is_some() || request.unthrottled {
             self.throttle = request.throttle;
+            self.raises_throttle = false;
         }
+        self.set_version();
         self.shares_slots &= request.max_moves_per_broker.is_none();
         self.may_block_writes |= request.allow_blocked_writes;
         self.max_moves_per_broker = request.max_moves_per_broker.unwrap_or(self.max_moves_per_broker);
@@ -106,6 +108,7 @@ impl Run {
         for entry in self.topics.iter_mut().flat_map(|topic| &mut topic.moves) {
             entry.failures = 0;
             entry.low = None;
+            entry.growth = None;
             entry.keeps_throttle &= !request.unthrottled;
         }
     }
@@ -139,8 +142,9 @@ impl Run {
         }
         let mut moves = self.topics.iter().flat_map(|topic| &topic.moves);
         if self.quiet >= AGREEING && moves.all(|entry| entry.throttled == 0) {
+            let raised = raised_throttles(self);
             forget_restored(&mut self.rates, observed);
-            let step = conclusion(self, observed, progress, work.unfinished);
+            let step = conclusion(self, observed, progress, work.unfinished, raised);
             self.phase = Phase::Closed;
             return with_follow_up(step, request, observed, &self.goal);
         }

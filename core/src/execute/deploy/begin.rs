@@ -4,7 +4,8 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{
-    demotions::adopt_suspects,
+    coordination::missing_safeguards,
+    demotions::{adopt_suspects, other_deployment},
     deployment::{Deployment, Member, MemberState},
     evidence::{coordinators_outside, is_unprobed, probing},
     inventory::Inventory,
@@ -25,6 +26,7 @@ use crate::{
     execute::{StepStatus, observed::Observed},
     sorting::OrderBy as _,
     spelling::Name,
+    state::missing,
 };
 
 pub(super) fn digest(build: &str) -> String {
@@ -61,6 +63,10 @@ pub(super) fn begin(
         if canary.is_none() {
             // A leader canary needs only the rule's interval and exemptions, and not its pod.
             ignored_rules(judge, &mut findings);
+            if let Some(finding) = not_isolated(request, observed, judge)? {
+                findings.retain(|it| it.code != FindingCode::IsolationBroken);
+                findings.push(finding);
+            }
             findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
         }
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut findings);
@@ -70,6 +76,7 @@ pub(super) fn begin(
             findings.extend(left_restricted(&deployment, observed, judge));
         }
         findings.extend(adopt_suspects(&mut deployment, observed, request.retry));
+        findings.extend(other_deployment(&deployment, observed, request.retry));
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);
         let mut message = if canaries.is_empty() {
@@ -181,6 +188,7 @@ fn new_deployment(
         inventory: Inventory::of(observed.state),
         probation: None,
         outage: None,
+        address: request.address.clone(),
     }
 }
 
@@ -207,7 +215,7 @@ fn risks(
     judge: &Judge<'_>,
     members: &[Member],
 ) -> Vec<Finding> {
-    let mut findings = Vec::new();
+    let mut findings = missing_safeguards(request);
     let mut add = |code, severity, message: String| findings.push(Finding::new(code, severity, message));
     let pods = brokers_by_pod(judge.cluster().brokers());
     for name in request.pod_order.iter().filter(|name| !pods.iter().any(|pod| pod.name == Some(name))) {
@@ -225,15 +233,16 @@ fn risks(
         add(FindingCode::OfflineBroker, Severity::Warning, message);
     }
     let apart = if request.watches_traffic { "apart from the applications' offsets, " } else { "" };
-    if let Some(problem) = &request.probe_problem {
-        let message =
-            format!("{apart}only replication is watched, so a build that fails clients can pass: {problem}");
-        add(FindingCode::ProbeUnavailable, Severity::Warning, message);
-    }
     let unprobed: Vec<_> = members.iter().map(|it| it.id).filter(|id| is_unprobed(observed, *id)).collect();
     if request.has_probe && !unprobed.is_empty() {
         let message = format!("{apart}only replication is watched on cordoned {}", named(&unprobed));
-        add(FindingCode::ProbeUnavailable, Severity::Warning, message);
+        let canaries: Vec<_> = members.iter().filter(|it| it.canary).map(|it| it.id).collect();
+        let is_untested = !canaries.is_empty() && missing(&canaries, &unprobed).is_empty();
+        add(
+            FindingCode::ProbeUnavailable,
+            if is_untested { Severity::Error } else { Severity::Warning },
+            message,
+        );
     }
     findings
 }
@@ -260,6 +269,35 @@ fn without_hand_back(observed: &Observed<'_>, judge: &Judge<'_>, members: &[Memb
     (partitions > 0).then(|| {
         Finding::new(FindingCode::HandBackUnavailable, Severity::Warning, message).with_brokers(brokers)
     })
+}
+
+/// Reports the partitions that the canary pod hosts, although they are not meant for it.
+///
+/// Without a rule, a partition is meant for the pod if all its replicas are there.
+fn not_isolated(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    judge: &Judge<'_>,
+) -> Result<Option<Finding>, Error> {
+    let pod = canary_brokers(judge, Some(&request.pod_order));
+    let is_inside = |id: &BrokerId| pod.binary_search(id).is_ok();
+    let has_rule = !judge.eligibility().active_rules().is_empty();
+    let mut exposed = 0_u64;
+    for (topic, now) in observed.partitions().filter(|(_, now)| now.replicas.iter().any(is_inside)) {
+        let is_meant = if has_rule {
+            judge.confines(judge.set_for(&topic.name, now.partition)?)
+        } else {
+            now.replicas.iter().all(is_inside)
+        };
+        exposed += u64::from(!is_meant);
+    }
+    let advice = if has_rule { "run isolate first" } else { "give the canary rule and run isolate first" };
+    let message = format!(
+        "the canary pod is not isolated, so a bad build can also reach {} of the other brokers; {advice}",
+        count_of("partition", exposed)
+    );
+    let severity = if request.allow_uncontained { Severity::Warning } else { Severity::Error };
+    Ok((exposed > 0).then(|| Finding::new(FindingCode::IsolationBroken, severity, message)))
 }
 
 /// Reports a deployment in which no canary partition would meet the build first.

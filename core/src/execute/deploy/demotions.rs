@@ -1,9 +1,10 @@
-//! Decides which brokers the rule topic records as suspects, so that other plans do not let them lead.
+//! Decides what the rule topic records about a deployment: that it is unfinished, and which brokers must not lead.
 
 use alloc::{format, vec::Vec};
 
 use super::{
     deployment::{Deployment, Member},
+    probation::ProbationPhase,
     state::State,
     trust::Trusts,
 };
@@ -29,7 +30,13 @@ pub(super) fn demotions(deployment: &Deployment, status: StepStatus) -> Demotion
     let is_undone = |member: &Member| deployment.state.undo().is_some() && !member.touched;
     // The journal of a deployment that ended earlier does not know what a broker runs now.
     let is_current = status == StepStatus::Done || matches!(deployment.state, State::Deploying { .. });
+    let is_unfinished = deployment.state.ending().is_none() || deployment.state.is_restoring();
+    let leader_canary = deployment.probation.as_ref();
+    let broker = leader_canary.map(|it| it.broker).or(deployment.ids(|_| true).first().copied());
     Demotions {
+        unfinished_on: broker.filter(|_| is_unfinished),
+        is_restricted: leader_canary.is_some_and(|it| it.phase == ProbationPhase::Restricted)
+            && deployment.state.position().is_some(),
         journal: deployment.journal_id.clone(),
         build: deployment.build.clone(),
         suspects: deployment.ids(is_suspect),
@@ -67,4 +74,24 @@ pub(super) fn adopt_suspects(
         named(&ids)
     );
     (!ids.is_empty()).then(|| Finding::new(FindingCode::SuspectBroker, severity, message).with_brokers(ids))
+}
+
+/// Reports a deployment with another journal that has not ended, unless its broker is a suspect anyway.
+///
+/// Only that journal can restore the replica order of its leader canary, so that is an error unless the user retries.
+pub(super) fn other_deployment(
+    deployment: &Deployment,
+    observed: &Observed<'_>,
+    retries: bool,
+) -> Option<Finding> {
+    let published = observed.snapshot.settings.published.as_ref()?;
+    let mut others = published.deployments.iter().filter(|it| it.journal != deployment.journal_id);
+    let other = others.find(|it| published.suspect(it.broker).is_none())?;
+    let severity = if other.restricted && !retries { Severity::Error } else { Severity::Warning };
+    let message = format!(
+        "a deployment with another journal is unfinished, so brokers such as {} may run its build; resume, undo or cancel it \
+         with that journal",
+        other.broker
+    );
+    Some(Finding::new(FindingCode::SuspectBroker, severity, message).with_brokers([other.broker].into()))
 }

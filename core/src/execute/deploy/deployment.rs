@@ -56,6 +56,8 @@ pub(super) struct Deployment {
     /// The leader canary, if it has one in place of a pod.
     pub(super) probation: Option<Probation>,
     pub(super) outage: Option<Outage>,
+    /// The bootstrap servers through which its cluster was last read.
+    pub(super) address: Option<String>,
 }
 
 /// The failure of brokers with the old build during a soak. Changing this type changes the journal's format.

@@ -65,11 +65,16 @@ impl Turn<'_, '_> {
             return Ok(wait(&reason, self.elapsed(), self.request.evidence_deadline()));
         }
         let Some(next) = self.deployment.next() else { return Ok(Outcome::Advance(Event::NoBrokerLeft)) };
+        // The active controller may have changed since the order was made. It waits for the other canary brokers, or for
+        // all other brokers. An undo waits for nobody.
+        let controller =
+            self.request.cluster.quorum.as_ref().and_then(|it| it.leader).filter(|_| !is_undoing);
+        let is_due = |it: &Member| it.is_pending() && it.canary == next.canary && Some(it.id) != controller;
+        let next = self.deployment.brokers.iter().find(|it| is_due(it)).unwrap_or(next);
         if let Some(waiting) = self.obstacle(next)? {
             return Ok(waiting);
         }
-        let candidates =
-            self.deployment.ids(|it| it.is_pending() && it.pod == next.pod && it.canary == next.canary);
+        let candidates = self.deployment.ids(|it| it.id == next.id || is_due(it) && it.pod == next.pod);
         match self.restrict_leader_canary()? {
             Some(outcome) => Ok(outcome),
             None => self.start_safe_brokers(&candidates),

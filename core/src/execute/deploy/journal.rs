@@ -21,10 +21,8 @@ use crate::{
 
 /// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
 /// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1. Version 4 lacks `history` and the
-/// fields after it, and `isDoubted`. Version 5 lacks `id`, and version 6 the fields after it.
-const VERSION: u32 = 7;
-/// The version of a journal that has none of the latest fields, so that the previous release can still read it.
-const PLAIN_VERSION: u32 = 6;
+/// fields after it, and `isDoubted`. Version 5 lacks `id`, version 6 the fields after it, and version 7 `address`.
+const VERSION: u32 = 8;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
@@ -77,6 +75,8 @@ struct Stored {
     leader_canary: Option<Probation>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     outage: Option<Outage>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    address: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -175,6 +175,7 @@ impl From<&DeployJournal> for Deployment {
             inventory: stored.inventory,
             probation: stored.leader_canary,
             outage: stored.outage,
+            address: stored.address,
         }
     }
 }
@@ -182,9 +183,8 @@ impl From<&DeployJournal> for Deployment {
 impl From<Deployment> for DeployJournal {
     fn from(deployment: Deployment) -> Self {
         let state = deployment.state;
-        let is_plain = deployment.probation.is_none() && deployment.outage.is_none();
         Self(Stored {
-            podstripe_deploy: if is_plain { PLAIN_VERSION } else { VERSION },
+            podstripe_deploy: VERSION,
             stage: stored_stage(&state),
             promoted: state.is_promoted(),
             undoing: state.undo().map(|undo| undo.cause.clone()),
@@ -211,6 +211,7 @@ impl From<Deployment> for DeployJournal {
             id: Some(deployment.journal_id),
             leader_canary: deployment.probation,
             outage: deployment.outage,
+            address: deployment.address,
         })
     }
 }

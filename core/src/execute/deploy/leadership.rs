@@ -30,7 +30,8 @@ use crate::{
 };
 
 /// The most partitions that one step changes for a leader canary, which reorders most lists of its broker. Each writes
-/// one record, so this is half of what the controller allows in one request.
+/// one record, so this is half of what the controller allows in one request. It does not apply with `ZooKeeper`, where the
+/// controller does nothing else until it has written each of them.
 const MAX_PROBATION_ACTIONS: usize = 5_000;
 
 /// What one partition needs.
@@ -127,7 +128,12 @@ impl<'a> Leadership<'a> {
     pub(super) fn commit(self, deployment: &mut Deployment, observed: &Observed<'_>) -> Vec<ClusterAction> {
         // A topic that is only hidden keeps its entries.
         let is_complete = observed.snapshot.has_all_topics();
-        let limit = if deployment.probation.is_some() { MAX_PROBATION_ACTIONS } else { MAX_ACTIONS };
+        let uses_zookeeper = observed.version.uses_zookeeper(observed.snapshot.quorum.as_ref());
+        let limit = if deployment.probation.is_some() && !uses_zookeeper {
+            MAX_PROBATION_ACTIONS
+        } else {
+            MAX_ACTIONS
+        };
         let mut earlier = core::mem::take(&mut deployment.reordered);
         let (mut actions, mut elections, mut kept) = (Vec::new(), Vec::new(), self.kept);
         for (at, Change { topic, partition, mut entry, reorders, elects, .. }) in

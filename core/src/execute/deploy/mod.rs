@@ -14,6 +14,7 @@
 mod begin;
 mod bystanders;
 mod comparison;
+mod coordination;
 mod demotions;
 mod deployment;
 mod evidence;

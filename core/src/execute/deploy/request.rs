@@ -59,7 +59,7 @@ pub struct DeployRequest {
     pub samples: Vec<ProbeSample>,
     /// The limits of the probe's verdict.
     pub thresholds: ProbeThresholds,
-    /// Why the driver cannot run the probe that it would run by default. This becomes a warning.
+    /// Why the driver cannot run the probe. The deployment is then rejected.
     pub probe_problem: Option<String>,
     /// Whether the driver has a command that confirms the build of a restarted broker.
     pub has_verify: bool,
@@ -104,6 +104,14 @@ pub struct DeployRequest {
     pub leader_canary: bool,
     /// The broker of the leader canary. This implies `leader_canary`.
     pub leader_canary_broker: Option<BrokerId>,
+    /// Whether the cluster has no rule topic in use, and the driver can create the one in the step's `rule_topic`.
+    pub creates_rule_topic: bool,
+    /// Why the driver cannot create that topic. The deployment is then rejected.
+    pub rule_topic_problem: Option<String>,
+    /// The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster.
+    pub address: Option<String>,
+    /// Whether an undo may start although the cluster cannot be read, and the journal has not recorded `address`.
+    pub allow_unseen_cluster: bool,
 }
 
 impl DeployRequest {
@@ -154,6 +162,10 @@ impl DeployRequest {
             topic_overrides: BTreeMap::new(),
             leader_canary: false,
             leader_canary_broker: None,
+            creates_rule_topic: false,
+            rule_topic_problem: None,
+            address: None,
+            allow_unseen_cluster: false,
         }
     }
 

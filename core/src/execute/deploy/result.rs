@@ -8,8 +8,8 @@ use crate::{
     analysis::{Counts, Finding, LeaderCanary, RolloutStep, Verdict},
     cluster::BrokerId,
     execute::{
-        BrokerComparison, ClusterAction, InspectionWork, ProbeMemory, ProbeVerdict, ProbeWork, StepStatus,
-        TrafficWork,
+        BrokerComparison, ClusterAction, InspectionWork, ProbeMemory, ProbeVerdict, ProbeWork,
+        RuleTopicSetup, StepStatus, TrafficWork,
     },
 };
 
@@ -71,7 +71,8 @@ pub struct DeployStep {
     /// The brokers that are kept from leading, or `None` if there are none or that is still in progress.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hand_back: Option<HandBack>,
-    /// Which brokers other plans must not let lead. Pass this text to `lease_step`, which records them in the cluster.
+    /// Whether the deployment is unfinished, and which brokers other plans must not let lead. Pass this text to
+    /// `lease_step`, which records it in the cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub demotions: Option<String>,
     /// The leader canary, in the first step. It comes once more before the first restart, chosen by the measured traffic.
@@ -80,6 +81,9 @@ pub struct DeployStep {
     /// Whether the replica lists are reordered for a leader canary that still waits for its usual share.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub is_restricted: bool,
+    /// In a driver's first call, the rule topic to create once the user has agreed. Then take the lease, and call again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rule_topic: Option<RuleTopicSetup>,
 }
 
 /// The brokers that a deployment keeps from leading.

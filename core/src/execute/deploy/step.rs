@@ -4,6 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     begin::{begin, digest},
+    coordination::{missing_safeguards, with_rule_topic},
     demotions::demotions,
     deployment::{Deployment, Member, MemberState},
     evidence::{assess, probing, watching},
@@ -18,7 +19,7 @@ use super::{
     state::{Position, Stage, State, UndoCause},
     transitions::{Event, Intent},
     turn::{ELECTING, Outcome, Turn, running},
-    unreadable::{unreliable, why_unreadable, without_cluster},
+    unreadable::{unknown_address, unreliable, why_unreadable, without_cluster},
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity},
@@ -50,10 +51,14 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
         Some(why) => Err(why),
         None => Ok(Observed::new(&cluster, &request.topic_overrides)?),
     };
-    match (stored, &view) {
-        (Some(deployment), _) if intent != Intent::Start => proceed(deployment, intent, request, &view),
-        (earlier, Ok(observed)) => begin(request, observed, earlier.as_ref()),
-        (_, Err(why)) => Ok(DeployStep::new(StepStatus::Stopped, why)),
+    let step = match (stored, &view) {
+        (Some(deployment), _) if intent != Intent::Start => proceed(deployment, intent, request, &view)?,
+        (earlier, Ok(observed)) => begin(request, observed, earlier.as_ref())?,
+        (_, Err(why)) => DeployStep::new(StepStatus::Stopped, why),
+    };
+    match &view {
+        Ok(observed) => with_rule_topic(step, request, observed),
+        Err(_) => Ok(step),
     }
 }
 
@@ -82,6 +87,9 @@ fn proceed(
     for member in deployment.brokers.iter_mut().filter(|member| member.host.is_none()) {
         member.host = request.hosts.get(&member.id).cloned();
     }
+    if observed.is_some() && request.address.is_some() {
+        deployment.address.clone_from(&request.address);
+    }
     deployment.take_inspections(request, observed);
     if let Some(message) = missing_capability(&deployment, intent, request) {
         return Ok(with_summary(DeployStep::new(StepStatus::Stopped, message), deployment, observed));
@@ -92,6 +100,9 @@ fn proceed(
         Intent::Cancel => deployment.cancel(request, observed),
         Intent::Start | Intent::Continue => {}
     }
+    if let Some(rejection) = view.as_ref().err().and_then(|why| unknown_address(&deployment, request, why)) {
+        return Ok(rejection);
+    }
     let step = match deployment.state {
         State::Restoring { since, .. } => restore_order(&mut deployment, observed, since, request.now),
         // Only a cancellation without an undo command leads here.
@@ -101,7 +112,7 @@ fn proceed(
     Ok(with_summary(step, deployment, observed))
 }
 
-/// Returns an error if the cluster, the build or the rule is not that of the deployment.
+/// Returns an error if the cluster, the build or the rule is not that of the deployment, or if a safeguard is missing.
 fn mismatch(
     deployment: &Deployment,
     intent: Intent,
@@ -126,7 +137,8 @@ fn mismatch(
     // An undo is a repair, which no rule prevents.
     let (Some(observed), None) = (observed, deployment.state.undo()) else { return Ok(None) };
     let finding = observed.overruled(&observed.labelled(request.rules.as_ref())?, false);
-    Ok(finding.filter(|it| it.severity == Severity::Error && !request.ignore_cluster_rule))
+    let finding = finding.filter(|it| it.severity == Severity::Error && !request.ignore_cluster_rule);
+    Ok(finding.or_else(|| missing_safeguards(request).into_iter().next()))
 }
 
 /// Explains what the deployment needs and this driver lacks, if anything.

@@ -6,6 +6,8 @@
 //! 1. Brokers that do not answer while others do, all at once.
 //! 2. Canary brokers, one at a time.
 //! 3. Other brokers, one at a time, and only if downtime is allowed.
+//!
+//! A mistyped address looks just like such a cluster. So the undo starts only at an address where the cluster has been seen.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -20,8 +22,10 @@ use super::{
     turn::{Outcome, running, wait},
 };
 use crate::{
+    analysis::{Finding, FindingCode, Severity},
     execute::{StepStatus, observed::Observed},
     state::{Fact, Snapshot},
+    value::brief,
 };
 
 /// How long the cluster must stay unreadable before an undo starts. A controller election takes less.
@@ -41,6 +45,29 @@ pub(super) fn unreliable(observed: &Observed<'_>) -> Option<String> {
         return Some("the controller does not answer".into());
     }
     observed.lacks(&[Fact::Topics, Fact::HiddenTopics]).filter(|_| observed.state.topics.is_empty())
+}
+
+/// Rejects an undo whose driver cannot read the cluster from the start, unless the journal has recorded its address.
+pub(super) fn unknown_address(
+    deployment: &Deployment,
+    request: &DeployRequest,
+    why: &str,
+) -> Option<DeployStep> {
+    let recorded = deployment.address.as_deref();
+    let is_recorded = |server: &str| {
+        recorded.is_some_and(|all| all.split(',').any(|it| it.trim().eq_ignore_ascii_case(server.trim())))
+    };
+    let is_known = request.address.as_deref().is_some_and(|given| given.split(',').any(is_recorded));
+    if !request.first || !deployment.state.is_undoing() || is_known || request.allow_unseen_cluster {
+        return None;
+    }
+    let seen = recorded
+        .map_or_else(|| "has recorded no address".into(), |it| format!("has seen it at {}", brief(it)));
+    let message = format!(
+        "{why}, and the journal {seen}; check the address, or set allowUnseenCluster to undo without any check of min ISR"
+    );
+    let finding = Finding::new(FindingCode::WrongCluster, Severity::Error, message);
+    Some(DeployStep::new(StepStatus::Rejected, "nothing was undone").with_findings([finding].into()))
 }
 
 /// Takes the place of the stages while the cluster's state is unknown.

@@ -37,6 +37,8 @@ struct Handover<'a> {
     successors: Vec<BrokerId>,
     /// Those of them that have a replica now. One that lags or is offline may return during the run.
     followers: Vec<BrokerId>,
+    /// Whether it is known to have no records.
+    is_empty: bool,
 }
 
 impl<'a> Handover<'a> {
@@ -54,6 +56,7 @@ impl<'a> Handover<'a> {
             leader,
             successors,
             followers,
+            is_empty: observed.sizes.of(topic).partition(now) == Some(0),
         })
     }
 }
@@ -106,32 +109,49 @@ fn compare_retentions(
     limits: &Limits<'_, '_>,
     accepted: &[String],
 ) -> Vec<Finding> {
-    let mut other_policy = AffectedReplicas::default();
-    let mut shorter = AffectedReplicas::default();
+    let mut findings = Vec::new();
     let mut unknown = AffectedReplicas::default();
-    for handover in handovers {
-        if accepts_loss_in(accepted, &handover.topic.name) {
+    for handovers in by_topic(handovers) {
+        let Some(Handover { topic, .. }) = handovers.first() else { continue };
+        if accepts_loss_in(accepted, &topic.name) {
             continue;
         }
-        let kept = limits.on(handover.leader, handover.topic);
-        for &id in &handover.successors {
-            if !limits.knows(handover.leader) || !limits.knows(id) {
-                unknown.add(&handover.topic.name, handover.partition, id);
-            } else if limits.adds_cleanup(id, handover) {
-                other_policy.add(&handover.topic.name, handover.partition, id);
-            } else if let Some(kept) = kept
-                && limits.on(id, handover.topic).is_none_or(|own| own.is_shorter_than(&kept))
-            {
-                shorter.add(&handover.topic.name, handover.partition, id);
+        let mut other_policy = AffectedReplicas::default();
+        let mut shorter = AffectedReplicas::default();
+        // An empty partition has nothing to lose. It would have had these limits if it had been created there.
+        let mut severity = Severity::Warning;
+        for handover in handovers {
+            let kept = limits.on(handover.leader, topic);
+            for &id in &handover.successors {
+                if !limits.knows(handover.leader) || !limits.knows(id) {
+                    unknown.add(&topic.name, handover.partition, id);
+                    continue;
+                } else if limits.adds_cleanup(id, handover) {
+                    other_policy.add(&topic.name, handover.partition, id);
+                } else if kept
+                    .is_some_and(|kept| limits.on(id, topic).is_none_or(|own| own.is_shorter_than(&kept)))
+                {
+                    shorter.add(&topic.name, handover.partition, id);
+                } else {
+                    continue;
+                }
+                if !handover.is_empty {
+                    severity = Severity::Error;
+                }
             }
         }
+        for (replicas, problem) in [
+            (shorter, "retention is shorter than the leader's, so records would expire sooner"),
+            (other_policy, "cleanup policy would remove records that the leader keeps"),
+        ] {
+            let problem = format!(
+                "its broker's default {problem}; correct that default, or accept the loss with acceptChanges {RECORDS}:{}",
+                topic.name
+            );
+            let finding = finding(replicas, FindingCode::RetentionShorter, severity, &problem);
+            findings.extend(finding.map(|it| it.with_topic(&topic.name)));
+        }
     }
-    let mut findings = Vec::new();
-    let problem =
-        "its broker's default retention is shorter than the leader's, so records would expire sooner";
-    findings.extend(finding(shorter, FindingCode::RetentionShorter, Severity::Warning, problem));
-    let problem = "its broker's default cleanup policy would remove records that the leader keeps";
-    findings.extend(finding(other_policy, FindingCode::RetentionShorter, Severity::Warning, problem));
     let problem =
         "its retention was not checked: the configs of its broker or of the leader could not be read";
     findings.extend(finding(unknown, FindingCode::PartialView, Severity::Warning, problem));

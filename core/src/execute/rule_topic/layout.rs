@@ -19,16 +19,16 @@ use crate::{
 pub(crate) const REQUIRED_CONFIGS: [&str; 1] = ["cleanup.policy"];
 
 /// Where the topic belongs.
-pub(crate) struct Layout {
+pub(super) struct Layout {
     /// The brokers outside the isolated pods.
     stable: Vec<Broker>,
-    pub(crate) replicas: Vec<BrokerId>,
+    pub(super) replicas: Vec<BrokerId>,
 }
 
 impl Layout {
     /// Chooses three of the stable brokers, or four if they are in two racks. It takes no more than another topic has,
     /// but at least two, so that the rule topic does not block a drain that the others allow.
-    pub(crate) fn new(stable: Vec<Broker>, topics: Option<&ClusterState>) -> Result<Self, Error> {
+    pub(super) fn new(stable: Vec<Broker>, topics: Option<&ClusterState>) -> Result<Self, Error> {
         let others = topics.iter().flat_map(|state| &state.topics).filter(|topic| topic.name != RULE_TOPIC);
         let highest =
             others.flat_map(|topic| &topic.partitions).map(PartitionState::target_count).max().unwrap_or(3);
@@ -46,7 +46,7 @@ impl Layout {
     }
 
     /// Returns the reassignments of the partitions that have too few replicas, or one that is not on a stable broker.
-    pub(crate) fn moves(&self, topic: &TopicState) -> Vec<ClusterAction> {
+    pub(super) fn moves(&self, topic: &TopicState) -> Vec<ClusterAction> {
         let is_fit = |replicas: &[BrokerId]| {
             replicas.len() >= self.replicas.len()
                 && replicas.iter().all(|id| self.stable.iter().any(|it| it.id == *id))
@@ -56,7 +56,7 @@ impl Layout {
     }
 
     /// Returns configs that keep the topic small and readable by any client, and writable without one broker or rack.
-    pub(crate) fn configs(&self) -> BTreeMap<&'static str, String> {
+    pub(super) fn configs(&self) -> BTreeMap<&'static str, String> {
         let racks = rack_sizes(self.stable.iter().filter(|broker| self.replicas.contains(&broker.id)));
         let lost = racks.iter().max().filter(|_| racks.len() > 1).map_or(1, |largest| *largest);
         let min_isr = format!("{}", self.replicas.len().saturating_sub(lost).max(1));

@@ -14,9 +14,11 @@ use super::{
     lease_record::{LeaseRecord, PREFIX, State},
     log::{RuleLog, RuleRecord, Stored},
     mark::Demotions,
+    publication::rule_record,
 };
 use crate::{
     error::{Error, ErrorCode},
+    state::Published,
     value::{ToJson as _, cut},
 };
 
@@ -53,6 +55,8 @@ pub struct LeaseRequest {
     pub release: bool,
     /// The `demotions` of a deployment's latest step, to be recorded with the next renewal or the release.
     pub demotions: Option<String>,
+    /// Whether the run has just created the topic. It then records that there is no rule, which would otherwise seem lost.
+    pub is_new_topic: bool,
 }
 
 impl LeaseRequest {
@@ -147,6 +151,9 @@ pub fn lease_step(request: &LeaseRequest) -> Result<LeaseStep, Error> {
         Err(problem) => (LeaseStatus::Unknown, problem),
     };
     let Turn { memory, mut records, is_wanted, .. } = turn;
+    if request.is_new_topic && status == LeaseStatus::Held && !request.log.has_rule_record() {
+        records.push(rule_record(&Published::default()));
+    }
     // A cancellation does not wait for the lease, so it may have to write these when it ends.
     if let Some(demotions) = demotions
         && matches!(status, LeaseStatus::Held | LeaseStatus::Released)

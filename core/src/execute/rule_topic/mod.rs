@@ -9,3 +9,4 @@ mod lease_record;
 pub(super) mod log;
 pub(super) mod mark;
 pub(super) mod publication;
+pub(super) mod setup;

@@ -75,8 +75,8 @@ impl<'t> SnapshotParts<'t> {
             }
         }
         match self.version() {
-            "1" | "2" | "3" | "4" | "5" => Ok(self),
-            other => error(VERSION, format_args!("expected version 1, 2, 3, 4 or 5, got {other}"), &other),
+            "1" | "2" | "3" | "4" | "5" | "6" => Ok(self),
+            other => error(VERSION, format_args!("expected version 1, 2, 3, 4, 5 or 6, got {other}"), &other),
         }
     }
 

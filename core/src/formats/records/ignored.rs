@@ -24,6 +24,12 @@ impl Ignored {
         }
     }
 
+    /// Forgets fields that are read after all.
+    pub(crate) fn except(mut self, known: &[&str]) -> Self {
+        self.0.retain(|name| !known.contains(&name.as_str()));
+        self
+    }
+
     /// Says which they were, if there were any.
     pub(crate) fn note(&self, notes: &mut Vec<Note>) {
         if !self.0.is_empty() {

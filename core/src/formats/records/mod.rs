@@ -65,8 +65,8 @@ pub(crate) use placed_details::{details_from, is_placement, placement_details_fr
 pub(crate) use placed_rows::placed_rows;
 pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
-pub(crate) use plan::{SAVED_PLAN, TOPIC_CONFIGS, plan_from};
-pub(crate) use published::{publication_in, suspect_in};
+pub(crate) use plan::{ORIGIN_KEYS, SAVED_PLAN, TOPIC_CONFIGS, origin_from, plan_from};
+pub(crate) use published::{deployment_in, publication_in, suspect_in};
 pub(crate) use replica_lists::{ListsFrom, replica_lists_from};
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
 pub(super) use rules::shown;

@@ -10,8 +10,8 @@ use super::{
 use crate::{
     error::{Error, ErrorCode},
     formats::text::{Joined, invalid},
-    limits::{MAX_NAME_BYTES, MAX_PARTITIONS},
-    state::{Plan, PlanEntry, Row, partition_repeated, sort_rows},
+    limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES},
+    state::{PLAN_ORIGIN, Plan, PlanEntry, PlanOrigin, Row, partition_repeated, sort_rows},
     value::{Field, Note, Value, add_text},
 };
 
@@ -19,6 +19,8 @@ use crate::{
 pub(crate) const SAVED_PLAN: &str = "podstripePlan";
 /// The field of a saved plan that has the configs of new topics. Such a plan has version 2, which Kafka's tool rejects.
 pub(crate) const TOPIC_CONFIGS: &str = "topicConfigs";
+/// The key of a plan's origin in JSON, and in Python.
+pub(crate) const ORIGIN_KEYS: [&str; 2] = [PLAN_ORIGIN, "podstripe_origin"];
 
 /// Formats a plan byte for byte as Kafka's tool prints it: compact, keys in its order, sorted by topic and partition;
 /// log directories are `"any"` where they are not known.
@@ -87,12 +89,12 @@ pub(crate) fn write_reassignment<'a, E>(
 pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan, Error> {
     let mut ignored = Ignored::default();
     let what = "a reassignment plan {version, partitions}";
-    let list = if field.value().at(SAVED_PLAN).is_some_and(|version| version.is_int(2) || version.is_int(3)) {
+    let list = if field.value().at(SAVED_PLAN).is_some_and(|version| !version.is_int(1)) {
         field.open_object(what)?.required("partitions", "a list of partitions")?
     } else {
         versioned(field, what, "partitions", "a list of partitions", &mut ignored)?
     };
-    let mut plan = Plan::default();
+    let mut plan = Plan { origin: origin_from(field)?, ..Plan::default() };
     let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
     for entry in list.list("partitions", most)? {
         let known = ["topic", "partition", "replicas", "log_dirs"];
@@ -126,9 +128,15 @@ pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan
     }
     check_repeated(&list, &plan)?;
     if field.value().at(SAVED_PLAN).is_none() {
-        ignored.note(notes);
+        ignored.except(&ORIGIN_KEYS).note(notes);
     }
     Ok(plan)
+}
+
+/// Reads the origin of a plan, if it has one.
+pub(crate) fn origin_from(plan: &Field<'_>) -> Result<Option<PlanOrigin>, Error> {
+    let text = plan.open_object("a plan")?.optional_text(PLAN_ORIGIN, "the plan's origin", MAX_TEXT_BYTES)?;
+    Ok(text.map(|text| PlanOrigin(text.into())))
 }
 
 fn is_partition_only(entry: &Value) -> bool {

@@ -7,7 +7,7 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    state::{PodMembers, Published, RuleSource, Suspect},
+    state::{PodMembers, Published, RuleSource, Suspect, UnfinishedDeployment},
     value::{Field, Object, brief},
 };
 
@@ -15,13 +15,15 @@ const SOURCES: [(&str, RuleSource); 2] = [("topic", RuleSource::Topic), ("broker
 
 /// Reads the field `published` of a snapshot's settings.
 pub(super) fn published_from(field: &Field<'_>) -> Result<Published, Error> {
-    let known = ["source", "rules", "pods", "drained", "demoted", "suspects", "by", "at", "problem"];
+    let known =
+        ["source", "rules", "pods", "drained", "demoted", "suspects", "deployments", "by", "at", "problem"];
     let object = field.object("a published rule", &known)?;
     Ok(Published {
         source: object.required("source", "the rule's source")?.choice(&SOURCES)?,
         drained: ids_in(&object, "drained")?,
         demoted: ids_in(&object, "demoted")?,
         suspects: object.get("suspects")?.map_or(Ok(Vec::new()), |it| suspects_from(&it))?,
+        deployments: object.get("deployments")?.map_or(Ok(Vec::new()), |it| deployments_from(&it))?,
         problem: object.optional_text("problem", "a reason", MAX_NAME_BYTES)?.map(Into::into),
         ..publication_in(&object)?
     })
@@ -58,6 +60,24 @@ pub(crate) fn suspect_in(object: &Object<'_>, broker: BrokerId) -> Result<Suspec
         broker,
         build: object.text("build", "a digest", MAX_NAME_BYTES)?.into(),
         journal: object.text("journal", "an id", MAX_NAME_BYTES)?.into(),
+    })
+}
+
+fn deployments_from(field: &Field<'_>) -> Result<Vec<UnfinishedDeployment>, Error> {
+    let mut deployments = Vec::new();
+    for item in field.list("deployments", MAX_BROKERS)? {
+        let object = item.object("a deployment", &["broker", "journal", "restricted"])?;
+        deployments.push(deployment_in(&object, object.id("broker", "a broker id")?)?);
+    }
+    Ok(deployments)
+}
+
+/// Reads `journal` and `restricted`.
+pub(crate) fn deployment_in(object: &Object<'_>, broker: BrokerId) -> Result<UnfinishedDeployment, Error> {
+    Ok(UnfinishedDeployment {
+        broker,
+        journal: object.text("journal", "an id", MAX_NAME_BYTES)?.into(),
+        restricted: object.flag_or("restricted", false)?,
     })
 }
 

@@ -220,7 +220,7 @@ fn fewest_moves(request: &CompareRequest, choice: &Choice, judge: &Judge<'_>) ->
     let entries: BTreeMap<_, PlanEntry> =
         entries.map(|entry| ((entry.topic.clone(), entry.partition), entry)).collect();
     let findings = first.findings.into_iter().chain(then.findings).collect();
-    let plan = Plan { entries: entries.into_values().collect() };
+    let plan = Plan::new(entries.into_values().collect());
     Ok(Made { plan, brokers: then.brokers, findings, seed: None })
 }
 

@@ -64,6 +64,7 @@ impl Job {
 pub(super) struct Group<'j> {
     pub(super) jobs: Vec<&'j Job>,
     pub(super) bytes: u64,
+    /// The shares of slots, and the bytes, on each link.
     links: BTreeMap<Link, (u64, u64)>,
     /// The bytes on the busiest link.
     duration: u64,
@@ -73,14 +74,14 @@ pub(super) struct Group<'j> {
 
 impl<'j> Group<'j> {
     fn has_room(&self, job: &Job, limits: BatchLimits, duration: u64) -> bool {
-        let most = limits.max_moves_per_broker.map_or(u64::MAX, u64::from);
+        let (most, cost) = (limits.capacity(), limits.cost(job.transfer.size));
         limits
             .max_bytes
             .is_none_or(|most| !job.is_unknown() && self.bytes.saturating_add(job.bytes()) <= most)
             && limits.throttle.is_none_or(|throttle| self.writes.has_room(&job.writes, throttle))
             && job.links().all(|(link, replicas, bytes)| {
                 let used = self.links.get(&link).copied().unwrap_or_default();
-                used.0 + replicas <= most && used.1.saturating_add(bytes) <= duration
+                used.0 + replicas * cost <= most && used.1.saturating_add(bytes) <= duration
             })
     }
 
@@ -90,7 +91,7 @@ impl<'j> Group<'j> {
         self.bytes = self.bytes.saturating_add(job.bytes());
         for (link, replicas, bytes) in job.links() {
             let used = self.links.entry(link).or_default();
-            *used = (used.0 + replicas, used.1.saturating_add(bytes));
+            *used = (used.0 + replicas * limits.cost(job.transfer.size), used.1.saturating_add(bytes));
             self.duration = self.duration.max(used.1);
         }
         self.is_closed = job.exceeds(limits)

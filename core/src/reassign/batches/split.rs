@@ -147,8 +147,8 @@ fn batch(mut group: Group<'_>, entries: &[Entry<'_>], sizes: &Sizes, throttle: O
     }
     let rates = CopyRates { leader: throttle, follower: throttle };
     Batch {
-        plan: Plan { entries: entries.clone().map(|(entry, _)| (*entry).clone()).collect() },
-        rollback: Plan { entries: entries.map(|(_, (topic, now))| way_back(topic, now)).collect() },
+        plan: Plan::new(entries.clone().map(|(entry, _)| (*entry).clone()).collect()),
+        rollback: Plan::new(entries.map(|(_, (topic, now))| way_back(topic, now)).collect()),
         replicas_added: group.jobs.iter().map(|job| job.transfer.adds.len() as u64).sum(),
         bytes: is_known.then(|| group.bytes.into()),
         seconds: throttle.filter(|_| is_known).and_then(|_| load.at_once(rates).seconds),

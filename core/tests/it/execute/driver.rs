@@ -29,7 +29,7 @@ pub(super) fn plan(topic: &str, rows: &[(i32, &[i32])]) -> Plan {
         replicas: replicas.to_vec(),
         log_dirs: None,
     };
-    Plan { entries: rows.iter().map(entry).collect() }
+    Plan::new(rows.iter().map(entry).collect())
 }
 
 pub(super) fn saved(plan: Plan, kafka: &Kafka) -> SavedPlan {

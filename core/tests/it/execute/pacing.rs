@@ -71,7 +71,7 @@ fn no_step_creates_more_than_a_controller_accepts() {
     });
     let mut driver = Driver::new(
         Kafka::new(1).with("t", &[&[1]], 0),
-        SavedPlan::creating(Plan { entries: entries.collect() }).unwrap(),
+        SavedPlan::creating(Plan::new(entries.collect())).unwrap(),
     );
     loop {
         let step = driver.step();

@@ -198,6 +198,7 @@ fn plan() -> impl Strategy<Value = Plan> {
     let key = ("[a-z-][a-z.-]{0,4}", 0..i32::MAX);
     let replicas = vec((0..i32::MAX, proptest::option::of("/[ -~]{0,8}")), 1..4);
     btree_map(key, replicas, 1..12).prop_map(|partitions| Plan {
+        origin: None,
         entries: partitions
             .into_iter()
             .filter(|((topic, _), _)| topic != "." && topic != "..")

@@ -20,7 +20,7 @@ fn brokers_beside_topics_are_read_too() {
 fn a_plan_is_what_kafkas_tool_takes() {
     let entry =
         |partition, log_dirs| PlanEntry { topic: "t".into(), partition, replicas: vec![2, 1], log_dirs };
-    let plan = Plan { entries: vec![entry(1, None), entry(0, Some(vec!["any".into(), "/data".into()]))] };
+    let plan = Plan::new(vec![entry(1, None), entry(0, Some(vec!["any".into(), "/data".into()]))]);
     let text = r#"{"version":1,"partitions":[{"topic":"t","partition":1,"replicas":[2,1]},{"topic":"t","partition":0,"replicas":[2,1],"log_dirs":["any","/data"]}]}"#;
     assert_eq!(plan.to_json(), text);
 }

@@ -141,7 +141,7 @@ fn plan_of(rows: Vec<(i32, Vec<i32>)>) -> Plan {
         replicas,
         log_dirs: None,
     });
-    Plan { entries: entries.collect() }
+    Plan::new(entries.collect())
 }
 
 fn plan() -> impl Strategy<Value = Plan> {

@@ -75,7 +75,7 @@ function paceFields(page: Page): TemplateResult {
       ${amountField("Throttle (MB/s)", pace.throttle, 1e6, "none", (throttle) => edit({ throttle }))}
       ${countField("Copies per broker at once", pace.perBroker, (perBroker) => edit({ perBroker }), { empty: "no limit" })}
     </div>
-    ${pace.throttle === null ? html`<p class="warned">Without a throttle, copying can saturate the network.</p>` : nothing}
+    ${pace.throttle === null ? html`<p class="warned">Kafka's tool can then saturate the network. apply uses its default.</p>` : nothing}
     ${
       pace.perBroker === null
         ? nothing

@@ -10,18 +10,17 @@ import typer
 
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import MeasureWrites
-from ..framework.options import LIMITS, argument, bytes_of, file, number, option, seconds
-from ..framework.session import AcceptLosses, IgnoreClusterRule, Session, TakeOver, changing, resumable
+from ..framework.options import LIMITS, argument, file, number, option, seconds
+from ..framework.session import AcceptLosses, AllowFewerRacks, IgnoreClusterRule, Session, TakeOver, changing, resumable
+from ..framework.shared import RunThrottle, throttle_arguments
 from ..framework.topic_configs import TopicConfig, configs_of
 from ..io.files import STANDARD_INPUT, name_of, read_text
+from ..io.output import journal_of
 from ..layout.grid import counted
 from ..layout.page import say
 
 if TYPE_CHECKING:
     from ... import ApplyStep, Impact
-
-UNTHROTTLED = -1
-"""The value of `--throttle none`."""
 
 
 def _required(context: typer.Context, plan: Path | None) -> Path | None:
@@ -30,26 +29,13 @@ def _required(context: typer.Context, plan: Path | None) -> Path | None:
     return plan
 
 
-def _rate(text: str) -> int:
-    return UNTHROTTLED if text == "none" else bytes_of(text)
-
-
 @changing
 def apply(
     plan: Annotated[
         Path | None, argument("Plan from --save, the JSON of place, or a plan for Kafka's tool.", callback=_required)
     ] = None,
     *,
-    throttle: Annotated[
-        int | None,
-        option(
-            "--throttle",
-            "Replication throttle per broker, such as 50MB, or none. [default: none]",
-            LIMITS,
-            metavar="BYTES_PER_SECOND",
-            parser=_rate,
-        ),
-    ] = None,
+    throttle: RunThrottle = None,
     max_moves_per_broker: Annotated[
         int | None,
         number(
@@ -80,6 +66,10 @@ def apply(
     allow_blocked_writes: Annotated[
         bool, option("--allow-blocked-writes", "Let moves block acks=all writes while they copy.")
     ] = False,
+    allow_fewer_racks: AllowFewerRacks = False,
+    allow_suspect_leaders: Annotated[
+        bool, option("--allow-suspect-leaders", "Let a broker lead that a deployment has put in doubt.")
+    ] = False,
     accept_changes: AcceptLosses = None,
     clear_throttles: Annotated[
         bool,
@@ -96,11 +86,12 @@ def apply(
 
     Changes the cluster. Validates the plan, shows its cost and asks. Then saves the rollback, moves a few replicas per
     broker at a time, elects preferred leaders and restores the throttles. Pauses if the cluster's health gets worse.
+    Raises its default throttle if writes need more. A drain fails if its broker still has a replica at the end.
     Run the same command again to resume. A plan that only creates or grows topics waits for no other run.
 
     \b
     Examples:
-      podstripe apply plan.json --bootstrap-server b:9092 --throttle 50MB
+      podstripe apply plan.json --bootstrap-server b:9092
       podstripe apply plan.json --bootstrap-server b:9092 --cancel
     \b
     Exit codes: 0 success, 1 rejected, declined or stopped early,
@@ -111,12 +102,9 @@ def apply(
     if plan is not None and journal is None and (plan == STANDARD_INPUT or not plan.is_file()) and not cancel:
         read_text("", plan)
         raise CommandError("a plan from a pipe needs --journal, so that the run can be resumed")
-    journal = journal or (
-        Path("throttles.journal") if plan is None else plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
-    )
+    journal = journal or (Path("throttles.journal") if plan is None else journal_of(plan))
     text = None if plan is None else _plan_for_cancel(plan) if cancel else read_text("", plan)
     configs = configs_of(topic_config)
-    throttle, unthrottled = (None, True) if throttle == UNTHROTTLED else (throttle, False)
     # A cancellation must not wait, even if --cancel was added to the original command.
     period = None if cancel else measure_writes
     log = ApplyLog(session.as_json)
@@ -127,10 +115,11 @@ def apply(
         session.connect("applyStep", published=not cancel, measure_writes=period) as (cluster, shared),
     ):
         from ...kafka import apply as run
+        from ...kafka._execute.outcome import has_succeeded
         from ...kafka._execute.rollback import backup_path, rollback_path
 
         def costs(step: ApplyStep) -> Impact | None:
-            return None if step.plan is None or session.as_json else cluster.impact(step.plan, throttle=throttle)
+            return None if step.plan is None or session.as_json else cluster.impact(step.plan, throttle=step.throttle)
 
         def rollback_files(step: ApplyStep) -> str:
             path = rollback_path(journal)
@@ -138,7 +127,7 @@ def apply(
             return f"{path}; the earlier one will be kept as {backup}" if backup else str(path)
 
         def confirm(step: ApplyStep) -> bool:
-            log.write_review(step, cluster, costs(step), throttle, rollback_files(step))
+            log.write_review(step, cluster, costs(step), rollback_files(step))
             return session.ask("Create these partitions?" if step.is_creation else "Apply this plan?")
 
         step = run(
@@ -148,29 +137,31 @@ def apply(
             progress=log.write_progress,
             topic_configs=configs,
             cancel=cancel,
-            throttle=throttle,
             max_moves_per_broker=max_moves_per_broker,
             max_disk_percent=max_disk_percent,
             max_wait_seconds=max_wait_seconds,
             allow_replication_factor_change=allow_replication_factor_change,
             allow_isolation_violations=allow_isolation_violations,
             allow_blocked_writes=allow_blocked_writes,
+            allow_fewer_racks=allow_fewer_racks,
+            allow_suspect_leaders=allow_suspect_leaders,
             accept_changes=accept_changes,
             clear_throttles=clear_throttles,
-            unthrottled=unthrottled,
             warn=say,
             take_over=take_over,
             ignore_cluster_rule=ignore_cluster_rule,
+            raise_errors=False,
+            **throttle_arguments(throttle),
             **shared,
         )
         if step.status != "confirm":
             log.write_end(step)
         elif session.dry_run:
-            log.write_review(step, cluster, costs(step), throttle, rollback_files(step))
+            log.write_review(step, cluster, costs(step), rollback_files(step))
     if session.dry_run or step.status == "confirm":
         say("nothing was changed")
-        return FOUND if step.status == "rejected" or not session.dry_run else 0
-    return 0 if step.status == ("cancelled" if cancel else "done") else FOUND
+        return FOUND if step.status in ("rejected", "stopped") or not session.dry_run else 0
+    return 0 if has_succeeded(step, cancel=cancel) else FOUND
 
 
 def _plan_for_cancel(plan: Path) -> str | None:

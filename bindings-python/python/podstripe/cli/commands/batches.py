@@ -17,7 +17,15 @@ from ..framework.groups import Without
 from ..framework.options import LIMITS, OUTPUT, number, option
 from ..framework.rules import DisableRackAware
 from ..framework.run import Run
-from ..framework.shared import Half, MaxBytes, MaxDiskPercent, MaxMovesPerBroker, PlanFile, Throttle
+from ..framework.shared import (
+    Half,
+    MaxBytes,
+    MaxDiskPercent,
+    MaxMovesPerBroker,
+    PlanFile,
+    RunThrottle,
+    throttle_arguments,
+)
 
 MaxPartitions = Annotated[
     int | None, number("--max-partitions", "Maximum partitions per batch. [default: no limit]", LIMITS)
@@ -42,7 +50,7 @@ def batches(
     options: Annotated[ClusterOptions, Without(GroupsFile, MinIsr, DisableRackAware)],
     half: Half = None,
     limits: Limits,
-    throttle: Throttle = None,
+    throttle: RunThrottle = None,
     isolated: Annotated[
         Literal["first", "last"] | None,
         option("--isolated", "Move canary partitions before or after all other partitions."),
@@ -60,7 +68,8 @@ def batches(
 ) -> Result:
     """Split a plan into batches.
 
-    Batches are meant to be executed in order, and the limits apply to each batch. --output-dir writes each batch and
+    Batches are meant to be executed in order, and the limits apply to each batch. Without limits, a batch is as much as
+    apply moves at a time. --output-dir writes each batch and
     its rollback, and prints the commands that execute them. With --brokers, also validates the whole plan. Endangered
     and large partitions go first, and disk space is freed before it is filled. Use - as a FILE to read standard input.
 
@@ -78,12 +87,12 @@ def batches(
     from ..reports.batches import write_batches
 
     cluster, whole = options.load_with_plan(run, run.read_argument("plan", plan), "batches")
-    answer = cluster.batches(whole, **vars(limits), half=half, throttle=throttle, isolated=isolated)
+    answer = cluster.batches(whole, **vars(limits), **throttle_arguments(throttle), half=half, isolated=isolated)
     files = [] if output_dir is None else _write(answer, output_dir)
     server = options.source.bootstrap_server
     return Result(
         answer,
-        lambda page: write_batches(page, cluster, answer, files, throttle, server),
+        lambda page: write_batches(page, cluster, answer, files, server),
     )
 
 

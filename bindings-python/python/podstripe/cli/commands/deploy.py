@@ -67,18 +67,16 @@ def deploy(
     allow_downtime: AllowDowntime = False,
     allow_uncontained: Annotated[
         bool,
-        option("--allow-uncontained", "Deploy although there is no canary, or it cannot contain a bad build."),
+        option("--allow-uncontained", "Deploy although no isolated canary would contain a bad build."),
     ] = False,
     max_exposure_percent: MaxExposure = None,
+    allow_uncoordinated: Annotated[
+        bool,
+        option("--allow-uncoordinated", "Do not create the rule topic, through which other runs see this one."),
+    ] = False,
     probe: Annotated[
-        bool | None,
-        option(
-            "--probe/--no-probe",
-            "Test every broker as a client, and stop on a bad verdict. [default: if permitted]",
-            PROBE,
-            show_default=False,
-        ),
-    ] = None,
+        bool, option("--probe/--no-probe", "Test every broker as a client, and stop on a bad verdict.", PROBE)
+    ] = True,
     probing: ProbeOptions,
     take_over: TakeOver = False,
     ignore_cluster_rule: IgnoreClusterRule = False,
@@ -94,7 +92,7 @@ def deploy(
     a client, and compares the applications' traffic on both builds. If the new build may be doing harm, moves
     leadership to the old build. After the canary, watches the cluster and asks before it goes on. The same command
     resumes after an interruption, and starts over after a failure. Commands are not run by a shell; {broker}, {host}
-    and {pod} are replaced in them.
+    and {pod} are replaced in them. Creates the topic __podstripe_rule if necessary, so that other runs see this one.
 
     \b
     Examples:
@@ -111,7 +109,7 @@ def deploy(
 
     only_one_of({"--retry": retry, "--cancel": cancel})
     has_probe_options = probing.has_connection or bool(probing.thresholds and not probing.traffic)
-    only_one_of({"--no-probe": probe is False, "the probe's options": has_probe_options})
+    only_one_of({"--no-probe": not probe, "the probe's options": has_probe_options})
     only_one_of({"--no-traffic": probing.traffic is False, "--baseline-time": "baseline_seconds" in probing.thresholds})
     if restart is None and not cancel:
         raise CommandError("Missing option '--exec'; see podstripe deploy --help")
@@ -131,9 +129,10 @@ def deploy(
             _, shared = stack.enter_context(session.connect("deployStep"))
         if not cancel:
             client = probing.client(shared["admin"], session.server, session.command_config, session.timeout)
-            shared |= {"probe": "auto" if probe is None else probe, "probe_client": stack.enter_context(client)}
+            shared |= {"probe": probe, "probe_client": stack.enter_context(client)}
             shared |= {"traffic": probing.traffic, "disregard": probing.disregard}
         from ...kafka import deploy as run
+        from ...kafka._execute.outcome import has_succeeded
 
         step = run(
             restart=restart,
@@ -145,6 +144,9 @@ def deploy(
             thresholds=probing.thresholds,
             canary_only=canary_only,
             allow_uncontained=allow_uncontained,
+            allow_uncoordinated=allow_uncoordinated,
+            address=session.server,
+            allow_unseen_cluster=session.yes,
             max_exposure_percent=max_exposure_percent,
             confirm=confirm,
             progress=log.write_progress,
@@ -163,6 +165,7 @@ def deploy(
             leader_canary=leader_canary,
             leader_canary_broker=leader_canary_broker,
             warn=say,
+            raise_errors=False,
             **shared,
         )
     if session.dry_run and step.status == "cancelled" and step.journal is not None and not session.as_json:
@@ -179,8 +182,7 @@ def deploy(
         say(f"{_state(step)}; {again} to go on" if step.awaits_promotion else "nothing was changed")
         if step.is_restricted:
             say("until then, the replica order stays changed, so apply no other plan; deploy --cancel restores it")
-        return 0 if step.awaits_promotion and canary_only and not step.counts["error"] else FOUND
-    return 0 if step.status == ("cancelled" if cancel else "done") else FOUND
+    return 0 if has_succeeded(step, cancel=cancel, canary_only=canary_only) else FOUND
 
 
 def _state(step: DeployStep | None) -> str | None:

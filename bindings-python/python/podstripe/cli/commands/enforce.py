@@ -13,10 +13,18 @@ from ...kafka._admin import Admin, Connect
 from ..errors import FOUND, CommandError, naming
 from ..framework.completion import topic_names
 from ..framework.groups import Without
-from ..framework.options import FILTERS, LIMITS, OUTPUT, bytes_of, file, number, option, rate, seconds
+from ..framework.options import FILTERS, LIMITS, OUTPUT, bytes_of, file, number, option, seconds
 from ..framework.run import Run
-from ..framework.session import AcceptLosses, IgnoreClusterRule, Session, changing, interruptible, message_of
-from ..framework.shared import Yes
+from ..framework.session import (
+    AcceptLosses,
+    AllowFewerRacks,
+    IgnoreClusterRule,
+    Session,
+    changing,
+    interruptible,
+    message_of,
+)
+from ..framework.shared import RunThrottle, Yes, throttle_arguments
 from ..io.files import read_document
 from ..io.live import DEFAULT_SECONDS, connected
 
@@ -34,9 +42,6 @@ class Limits:
             metavar="BYTES",
             parser=bytes_of,
         ),
-    ] = None
-    throttle: Annotated[
-        int | None, rate("--throttle", "Replication throttle per broker, such as 50MB. [default: none]", LIMITS)
     ] = None
     max_moves_per_broker: Annotated[
         int | None, number("--max-moves-per-broker", "Replicas that a broker sends, and receives, at a time.", LIMITS)
@@ -71,6 +76,8 @@ def enforce(
     ] = None,
     ignore_cluster_rule: IgnoreClusterRule = False,
     accept_changes: AcceptLosses = None,
+    allow_fewer_racks: AllowFewerRacks = False,
+    throttle: RunThrottle = None,
     limits: Limits,
     session: Annotated[Session, Without(Yes)],
 ) -> int:
@@ -84,7 +91,7 @@ def enforce(
     Examples:
       podstripe enforce --bootstrap-server b:9092
       podstripe enforce --bootstrap-server b:9092 --pods pods.json \\
-          --canary-name canary --canary-interval 10 --throttle 50MB --yes
+          --canary-name canary --canary-interval 10 --yes
       podstripe enforce --bootstrap-server b:9092 ... --once --yes
     \b
     Exit codes: 0 compliant, 1 not compliant (both with --once),
@@ -123,8 +130,11 @@ def enforce(
                 once=once,
                 internal_topics=internal_topics,
                 ignore_cluster_rule=ignore_cluster_rule,
+                allow_fewer_racks=allow_fewer_racks,
+                raise_errors=False,
                 progress=log.write,
                 timeout=session.timeout or DEFAULT_SECONDS,
+                **throttle_arguments(throttle),
                 **rules,
                 **cluster.marks.arguments(),
                 **{name: value for name, value in optional.items() if value is not None},

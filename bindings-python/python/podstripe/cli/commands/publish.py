@@ -33,7 +33,7 @@ def publish(
     Shows the change and asks, then writes it to the compacted topic __podstripe_rule, which it creates if necessary.
     From then on, every command finds the rule without any file, and only one apply, deploy or enforce changes the
     cluster at a time. Pods or rules that are not given stay as they are. No partition moves.
-    The topic also records retiring and demoted brokers, with or without a rule. Once it exists, apply does that itself.
+    The topic also records retiring and demoted brokers, with or without a rule. apply does that for its own plans.
 
     \b
     Examples:
@@ -79,6 +79,7 @@ def publish(
             ignore_cluster_rule=ignore_cluster_rule,
             timeout=live.seconds,
             warn=say,
+            raise_errors=False,
             **given,
         )
     if step.status != "confirm":

@@ -9,6 +9,7 @@ from typing import Annotated, Any
 
 from ... import Cluster, Reassigned
 from ..._answer import unbuilt
+from ..._reads import DEFAULT_THROTTLE
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, MinIsr
 from ..framework.command import FINDINGS, AsPlan, AsRollback, Result, SaveFile, command
@@ -109,7 +110,8 @@ def _plan(
     elif is_for_tool and throttle and outruns_kafkas_tool(cluster.impact(planned.plan, throttle=throttle)):
         remarks.append("at this throttle, Kafka's tool would never finish; use a higher one, or apply or batches")
     elif is_for_tool and has_own_stderr():
-        recipe = kafka_recipe(str(run.output or "plan.json"), "rollback.json", throttle, planned.notes, server)
+        for_tool = (throttle or DEFAULT_THROTTLE) if moves else None
+        recipe = kafka_recipe(str(run.output or "plan.json"), "rollback.json", for_tool, planned.notes, server)
         remarks += ["to get the rollback: run this again with --rollback-json > rollback.json", *recipe_lines(recipe)]
     return Result(
         planned,

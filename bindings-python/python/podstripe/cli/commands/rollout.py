@@ -45,13 +45,16 @@ def rollout(
         Without(MeasureWrites, LogDirsFile, MarkOptions, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion),
     ],
     strict: Annotated[
-        bool, option("--strict", "Never restart two replicas of a partition together, even if min ISR allows it.")
-    ] = False,
+        bool,
+        option(
+            "--strict/--no-strict", "Never restart two replicas of a partition together, even if min ISR allows it."
+        ),
+    ] = True,
     margin: Margin = None,
     at_once: Annotated[int | None, number("--at-once", "Maximum brokers per step. [default: no limit]")] = None,
     pod_order: PodOrder = None,
     controller: Annotated[
-        int | None, number("--controller", "Active controller, which restarts last.", metavar="ID")
+        int | None, number("--controller", "Active controller. [default: read from the cluster]", metavar="ID")
     ] = None,
     plot: Plot = None,
     voters: Voters = None,
@@ -63,8 +66,9 @@ def rollout(
     """Plan a rolling restart.
 
     Starts with the canary pod or a leader canary, and groups each pod's brokers into steps that can restart together.
-    No step takes a partition offline or below min ISR, or stops a majority of the quorum voters. Brokers that cannot
-    restart yet are listed first, with the reason. Use - as a FILE to read standard input.
+    No step stops two replicas of a partition, takes one below min ISR, or stops a majority of the quorum voters. The
+    active controller comes last. Brokers that cannot restart yet are listed first, with the reason. Use - as a FILE
+    to read standard input.
 
     While the whole canary pod is down, later pods get no step. Broken isolation is a warning that states the real
     exposure, and so is a quorum that has no majority without the canary pod. With files, pass --voters to check the
@@ -75,7 +79,7 @@ def rollout(
       podstripe rollout --bootstrap-server b:9092
       podstripe rollout --brokers brokers.txt --pods pods.json \\
           --current describe.txt --canary-name canary --canary-interval 10
-      podstripe rollout ... --strict --at-once 2
+      podstripe rollout ... --at-once 2
     \b
     Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
@@ -83,7 +87,7 @@ def rollout(
 
     cluster = options.load(run, "rollout", voters=voters)
     order = cluster.rollout(
-        rule="strict" if strict else None,
+        rule="strict" if strict else "exact",
         margin=margin,
         at_once=at_once,
         pod_order=pod_order,

@@ -169,7 +169,7 @@ def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> i
         with written_to(save, "--save"):
             write_bytes(result.saved())
     is_kept = result.keeps_output and output is not None and os.path.isfile(output)
-    with written_to(None if is_kept else output):
+    with written_to(None if is_kept else output, is_rollback=run.name == "rollback" or options.as_rollback):
         _show(run, result, options.all_rows)
     if is_kept:
         say(f"{output} was not changed, because there is no plan to write")

@@ -11,6 +11,7 @@ COMMON_OPTIONS: dict[str, tuple[str, ...]] = {
     "snapshot": (*_SOURCE, "--output", "--redact", *_RULE),
     "audit": (*_SOURCE, *_RULE, "--fail-on"),
     "blast-radius": (*_SELECTION, *_SOURCE, "--pods"),
+    "can-restart": (*_SOURCE, "--wait", "--allow-downtime"),
     "strays": (*_SOURCE, "--current", "--log-dirs"),
     "topic-hash": (*_SOURCE, "--topic", "--groups"),
     "place": (*_TOPIC, "--total-partitions", "--topics-file", "--balance", "--bootstrap-server", "--save"),

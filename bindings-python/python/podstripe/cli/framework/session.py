@@ -34,9 +34,12 @@ AcceptLosses = Annotated[
     list[str] | None,
     option(
         "--accept-change",
-        "Let replicas that lack records lead: records:TOPIC, or records for all topics. Repeatable.",
+        "Let replicas that lack records, or keep fewer, lead: records:TOPIC, or records for all topics. Repeatable.",
         metavar="NAME",
     ),
+]
+AllowFewerRacks = Annotated[
+    bool, option("--allow-fewer-racks", "Let moves leave partitions in fewer racks than before.")
 ]
 IgnoreClusterRule = Annotated[
     bool, option("--ignore-cluster-rule", "Go on although the published rule differs or cannot be read.")
@@ -100,7 +103,7 @@ class Session:
             try:
                 admin: Admin | Connect = connect()
             except Unreachable as error:
-                say(f"{error}; the undo goes on without seeing the cluster, unless you press Ctrl-C")
+                say(str(error))
                 admin = connect
             yield {"admin": admin, "timeout": self.timeout or DEFAULT_SECONDS, "dry_run": self.dry_run}
 

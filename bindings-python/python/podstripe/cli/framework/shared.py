@@ -16,6 +16,18 @@ from .options import INPUTS, LIMITS, OUTPUT, argument, bytes_of, integers, numbe
 if TYPE_CHECKING:
     from ... import Broker
 
+UNTHROTTLED = -1
+"""The value of `--throttle none`."""
+
+
+def _rate_or_none(text: str) -> int:
+    return UNTHROTTLED if text == "none" else bytes_of(text)
+
+
+def throttle_arguments(throttle: int | None) -> dict[str, Any]:
+    """Returns the library's arguments for a `RunThrottle`."""
+    return {"unthrottled": True} if throttle == UNTHROTTLED else {"throttle": throttle}
+
 
 def _svg(path: Path | None) -> Path | None:
     if path is not None and not path.name.lower().endswith(".svg"):
@@ -29,7 +41,17 @@ Half = Annotated[
     option("--half", "Assignment to read from the output of --generate or --execute.", INPUTS),
 ]
 Throttle = Annotated[
-    int | None, rate("--throttle", "Replication throttle, such as 50MB. Used to estimate the minimum duration.")
+    int | None, rate("--throttle", "Replication throttle, such as 50MB, for the time estimate. A new plan keeps it.")
+]
+RunThrottle = Annotated[
+    int | None,
+    option(
+        "--throttle",
+        "Replication throttle per broker, such as 50MB, or none. [default: the plan's, or 100MB]",
+        LIMITS,
+        metavar="BYTES_PER_SECOND",
+        parser=_rate_or_none,
+    ),
 ]
 MaxBytes = Annotated[
     int | None,

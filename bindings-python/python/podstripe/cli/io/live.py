@@ -101,7 +101,7 @@ class Live:
         return snapshot
 
     def _error(self, problem: str) -> CommandError:
-        return CommandError(f"--bootstrap-server {self.server}: {problem}")
+        return Unreachable(f"--bootstrap-server {self.server}: {problem}")
 
 
 @contextmanager

@@ -3,14 +3,22 @@
 from __future__ import annotations
 
 import os
+import re
+import shutil
 import sys
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager, redirect_stdout
+from contextlib import contextmanager, redirect_stdout, suppress
 from pathlib import Path
 
 from ..._atomic import replacing
+from ..._files import text_of
+from ..._native import is_unfinished
 from ..errors import CommandError
+from ..layout.page import say
 from .files import STANDARD_INPUT
+
+ROLLBACK_NAME = re.compile(r"rollback(\.\d+)?\.json$")
+"""The names that `apply`, `batches` and the manual give a rollback."""
 
 
 def choose_colours(choice: str | None) -> None:
@@ -21,7 +29,7 @@ def choose_colours(choice: str | None) -> None:
 
 
 def check_outputs(outputs: Mapping[str, Path | None], inputs: Iterable[object]) -> None:
-    """Rejects an output file that is also an input, or another output."""
+    """Rejects an output file that is also an input or another output, or that a run needs."""
     taken = [Path("/dev/stdin") if path == STANDARD_INPUT else path for path in inputs if isinstance(path, Path)]
     written: set[str] = set()
     for option, path in outputs.items():
@@ -31,24 +39,53 @@ def check_outputs(outputs: Mapping[str, Path | None], inputs: Iterable[object]) 
             raise CommandError(f"{option} {path}: this file is also an input; choose another name")
         if os.path.realpath(path) in written:
             raise CommandError(f"{option} {path}: this file is also another output; choose another name")
+        if need := _needed_as(path):
+            raise CommandError(f"{option} {path}: this file is {need}; choose another name")
         written.add(os.path.realpath(path))
 
 
+def journal_of(plan: Path) -> Path:
+    """Returns the default journal of a plan: `plan.journal` for `plan.json`."""
+    return plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
+
+
+def _needed_as(path: Path) -> str | None:
+    """Returns what a run needs this file for, if it exists and one does."""
+    if not os.path.isfile(path):
+        return None
+    if path.suffix == ".journal":
+        return "the journal of a run"
+    with suppress(OSError, EOFError, UnicodeError):
+        if (journal := journal_of(path)).is_file() and is_unfinished(text_of(journal)):
+            return f"the plan of the unfinished run in {journal}, which apply resumes or cancels"
+    return None
+
+
 @contextmanager
-def written_to(path: Path | None, option: str = "--output") -> Iterator[None]:
-    """Redirects standard output to a file, which is replaced only once the output is complete."""
+def written_to(path: Path | None, option: str = "--output", *, is_rollback: bool = False) -> Iterator[None]:
+    """Redirects standard output to a file, which is replaced only once the output is complete.
+
+    An earlier rollback is kept under a number, because it may be the only record of the old assignment.
+    """
     if path is None or path == STANDARD_INPUT:
         yield
         return
     try:
-        with (
-            replacing(path) as temporary,
-            temporary.open("a", encoding="utf-8", newline="\n") as file,
-            redirect_stdout(file),
-        ):
-            yield
+        with replacing(path) as temporary:
+            with temporary.open("a", encoding="utf-8", newline="\n") as file, redirect_stdout(file):
+                yield
+            if (is_rollback or ROLLBACK_NAME.search(path.name)) and temporary != path and path.is_file():
+                _keep_earlier(path, temporary)
     except OSError as error:
         raise CommandError(f"{option} {path}: {error.strerror}") from error
+
+
+def _keep_earlier(path: Path, replacement: Path) -> None:
+    from ...kafka._execute.rollback import backup_path
+
+    if backup := backup_path(path, replacement.read_text(encoding="utf-8").strip()):
+        shutil.copy(path, backup)
+        say(f"the earlier {path} is kept as {backup}")
 
 
 def has_own_stderr() -> bool:

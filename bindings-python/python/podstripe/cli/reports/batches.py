@@ -21,7 +21,6 @@ def write_batches(
     cluster: Cluster,
     answer: Batches,
     files: Sequence[tuple[Path, Path]],
-    throttle: int | None,
     server: str | None,
 ) -> None:
     """Write a row for each batch, what is wrong with the plan, and how to execute the files."""
@@ -34,7 +33,7 @@ def write_batches(
     write_brokers(page, cluster, disks=answer.disks)
     if files:
         # The files are for Kafka's tool, because apply paces a whole plan by itself.
-        write_recipe(page, kafka_recipe(str(files[0][0]), str(files[0][1]), throttle, answer.notes, server))
+        write_recipe(page, kafka_recipe(str(files[0][0]), str(files[0][1]), answer.throttle, answer.notes, server))
     if len(files) > 1:
         page.lines(next_step(page, "run the next batch once --verify reports this one complete"))
 

@@ -9,13 +9,13 @@ from collections.abc import Iterator
 from typing import Generic, TypeVar
 
 from ... import ApplyStep, Cluster, DeployStep, Impact, ProbeStep
+from ..._consent import consents
 from ..layout.byte_counts import size_text
 from ..layout.durations import timed
 from ..layout.page import BLANK, Tone, open_log, write_bytes
 from ..layout.summary import Fact, write_summary
 from .sections.broker_table import write_brokers
 from .sections.findings import write_not_checked, write_problems
-from .sections.next_steps import CONSENT
 from .sections.overview import facts
 
 Step = TypeVar("Step", ApplyStep, DeployStep, ProbeStep)
@@ -84,12 +84,8 @@ class Log(Generic[Step]):
 
     def _write_findings(self, step: CheckedStep) -> None:
         write_problems(self._page, step, ())
-        # With brokers, that code means that the canary pod is down, which no option lifts.
-        errors = (row for row in step.findings if not (row.code == "CANARY_NOT_DEPLOYED" and row.brokers))
-        # A new placement follows the rule at no cost.
-        liftable = CONSENT.keys() - ({"ISOLATION_BROKEN"} if getattr(step, "is_creation", False) else set())
-        for code in dict.fromkeys(row.code for row in errors if row.severity == "error" and row.code in liftable):
-            self._page.paragraph(f"{code}: pass {CONSENT[code]}", Tone.QUIET)
+        for code, consent in consents(step).items():
+            self._page.paragraph(f"{code}: pass {consent.for_command}", Tone.QUIET)
 
     def _message(self, step: Step) -> str:
         """Returns the message of the last step."""
@@ -110,9 +106,7 @@ class ApplyLog(Log[ApplyStep]):
 
     _problems: frozenset[str] = frozenset()
 
-    def write_review(
-        self, step: ApplyStep, cluster: Cluster, costs: Impact | None, throttle: int | None, rollback: str
-    ) -> None:
+    def write_review(self, step: ApplyStep, cluster: Cluster, costs: Impact | None, rollback: str) -> None:
         """Writes what the plan or the placement will do. `rollback` says where the rollback goes."""
         if self._wrote_json(step):
             return
@@ -120,8 +114,10 @@ class ApplyLog(Log[ApplyStep]):
         page.paragraph(f"{'placement' if step.is_creation else 'plan'}: {step.message}", Tone.TITLE)
         if costs is not None:
             lines = [*facts(page, costs.overview.lines), Fact("rollback", f"will be saved as {rollback}")]
-            if throttle is None and costs.moves.replica_adds:
-                lines.append(Fact("throttle", "none, so copying competes with clients; see --throttle", Tone.WARNING))
+            if step.throttle is None and costs.moves.replica_adds:
+                lines.append(Fact("throttle", "none, so copying competes with clients", Tone.WARNING))
+            elif step.throttle is not None and costs.moves.replica_adds:
+                lines.append(Fact("throttle", f"{size_text(page, step.throttle)}/s for each broker"))
             page.lines([BLANK])
             write_summary(page, lines, is_marked=True)
         self._write_findings(step)

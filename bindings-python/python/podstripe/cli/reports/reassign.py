@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ... import BalanceStep, Cluster, Impact, Reassigned
-from ..layout.byte_counts import size_cell, size_heading
+from ..._reads import DEFAULT_THROTTLE
+from ..layout.byte_counts import size_cell, size_heading, size_text
 from ..layout.grid import Column, write_table
 from ..layout.listing import numbers
 from ..layout.page import Line, Page, Span
@@ -50,12 +51,13 @@ def write_plan_report(
         elif any(line.label == NEW_MARKS for line in overview.lines):
             page.lines(last_step())
         return
+    end = last_step(_measured_throttle(costs, throttle))
     more = facts(page, [it for it in costs.overview.lines if it.label not in {own.label for own in overview.lines}])
     if throttle is None and costs.moves.replica_adds:
-        more.append(Fact("throttle", "none, so clients may slow down; --throttle 50MB allows each broker 50 MB/s"))
+        throttle = DEFAULT_THROTTLE
+        more.append(Fact("throttle", f"{size_text(page, throttle)}/s for each broker, unless you pass --throttle"))
     write_overview(page, overview, planned.counts, more)
     write_problems(page, planned, list(dict.fromkeys([*planned.not_checked, *costs.not_checked])))
-    end = last_step(_measured_throttle(costs, throttle))
     write_brokers(page, cluster, planned.brokers, planned.disks, lines_below=len(end))
     if not page.is_brief:
         _write_progress(page, planned.progress)

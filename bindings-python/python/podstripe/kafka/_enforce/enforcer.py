@@ -144,11 +144,6 @@ class Enforcer:
             if step.progress.bytes is None:
                 declined = EnforceEvent("waiting", "the size of a planned partition is unknown", survey.violations)
                 return False
-            # `apply` leaves this warning to the person who confirms the plan.
-            if losses := tuple(it for it in step.findings if it.code == "RETENTION_SHORTER" and step.progress.bytes):
-                message = "the moves would lose records; correct the broker's default, or accept the change records"
-                declined = EnforceEvent("incomplete", message, survey.violations, losses)
-                return False
             # `apply` accepts the health that it found as normal, and a broker may have stopped since the survey.
             latest = self._survey()
             if latest.published != survey.published:
@@ -174,7 +169,7 @@ class Enforcer:
         def warn(message: str) -> None:
             self._report(EnforceEvent("waiting", message))
 
-        options |= {"warn": warn, "ignore_cluster_rule": self._policy.ignore_cluster_rule}
+        options |= {"warn": warn, "raise_errors": False, "ignore_cluster_rule": self._policy.ignore_cluster_rule}
         admin = self._connection.admin
         return apply(admin, plan, self._journal, dry_run=self._dry_run, timeout=self._timeout, **options)
 

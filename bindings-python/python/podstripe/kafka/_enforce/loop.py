@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, NoReturn
 
 from ... import PlacementError
 from .._admin import AdminLike, Connect
-from .._execute.error import ExecutionError
+from .._execute.error import ExecutionError, RunFailedError
 from .._execute.journal import opened
 from .budget import Budget
 from .connection import Connection
@@ -60,6 +60,9 @@ def enforce(
     retiring: IdsLike | None = None,
     demoted: IdsLike | None = None,
     accept_changes: Sequence[str] | None = None,
+    unthrottled: bool = False,
+    allow_fewer_racks: bool = False,
+    raise_errors: bool = True,
 ) -> EnforceEvent:
     """Watches a cluster, and moves the partitions that break the rules. Without `yes=True`, it only reports.
 
@@ -69,10 +72,12 @@ def enforce(
 
     If the cluster has published a rule, the given pods and rules are optional and must agree with it at the start.
     From then on, the published ones apply. With `ignore_cluster_rule`, the given ones do. `cluster_id` must match.
-    `retiring` and `demoted` add to the brokers that the cluster records as such. `accept_changes` is as for `apply`.
+    `retiring` and `demoted` add to the brokers that the cluster records as such. `accept_changes` and
+    `allow_fewer_racks` are as for `apply`.
 
-    `progress` receives every event. With `once`, at most one plan is applied and the last event is returned; its
-    `status` is `"compliant"` on success. Otherwise the call ends only by an exception, such as one from `progress`.
+    `progress` receives every event. With `once`, at most one plan is applied and the last event is returned. If it is
+    not `"compliant"` despite `yes`, `RunFailedError` is raised, unless `raise_errors=False`. Without `once`, the call
+    ends only by an exception, such as one from `progress`.
     After `KeyboardInterrupt` it first cancels its moves and restores the throttles. After any other exception, the
     next call with the same journal does so.
 
@@ -101,6 +106,8 @@ def enforce(
         "max_disk_percent": max_disk_percent,
         "max_wait_seconds": max_wait_seconds,
         "accept_changes": accept_changes,
+        "unthrottled": unthrottled,
+        "allow_fewer_racks": allow_fewer_racks,
     }
     with ExitStack() as stack:
         if yes:
@@ -115,11 +122,14 @@ def enforce(
         connection = stack.enter_context(closing(Connection(admin, timeout)))
         enforcer = Enforcer(connection, policy, budget, path, limits, report, dry_run=not yes, timeout=timeout)
         try:
-            return _once(enforcer, report) if once else _forever(enforcer, connection, report, poll_seconds)
+            last = _once(enforcer, report) if once else _forever(enforcer, connection, report, poll_seconds)
         except KeyboardInterrupt:
             if (step := enforcer.clean_up()) is not None and step.status != "cancelled":
                 report(EnforceEvent("failed", step.message, findings=step.findings))
             raise
+    if raise_errors and yes and last.status != "compliant":
+        raise RunFailedError(f"{last.status}: {last.message}", last)
+    return last
 
 
 def _once(enforcer: Enforcer, report: Callable[[EnforceEvent], None]) -> EnforceEvent:

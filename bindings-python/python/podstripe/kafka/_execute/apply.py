@@ -23,6 +23,8 @@ from .error import ExecutionError
 from .journal import Journal, opened
 from .lease import Lease, is_overruled
 from .observer import INSPECTED_CONFIGS
+from .outcome import failure, has_succeeded
+from .preparation import Preparation
 from .rollback import save_rollback
 
 if TYPE_CHECKING:
@@ -46,13 +48,14 @@ def apply(
     take_over: bool = False,
     gives_way: bool = False,
     snapshot: str | None = None,
+    raise_errors: bool = True,
     **options: Any,
 ) -> ApplyStep:
     """Executes a plan, or creates the partitions of a placement, through a kafka-python `KafkaAdminClient`.
 
-    Returns the last step, whose `status` is `"done"` on success. The `options` are those of `podstripe.apply_step`,
-    such as `throttle`. With `cancel=True` or `clear_throttles=True`, `plan` may be `None`. Given the plan, a run can be
-    cancelled even if its journal is lost, damaged or not writable.
+    Returns the last step. The `options` are those of `podstripe.apply_step`. The `throttle` defaults to the plan's, or
+    else to 100 MB/s, which is raised where the writes need more. With `cancel=True` or `clear_throttles=True`, `plan`
+    may be `None`. Given the plan, a run can be cancelled even if its journal is lost, damaged or not writable.
 
     The state of the run is kept in the file `journal`, and a call with the same file resumes it. Before the first
     change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`. An earlier rollback is kept
@@ -61,17 +64,20 @@ def apply(
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
     `dry_run`, the first step is returned and nothing is written or changed.
     `topic_configs` apply to created topics that do not set them.
-    `warn` receives a message for each input that is not used, for the warnings of a resumed run, and while the run
-    waits for the lease or for a quota.
+    `warn` receives a message for each input that is not used, for the warnings of a resumed run, when the
+    throttle is raised, and while the run waits for the lease or for a quota.
 
     A plan that only creates partitions writes no journal and takes no lease, and is resumed by applying it again. It
     starts from `snapshot`, if you have just read the brokers, topics, log directories and the published rule.
     If that snapshot has write rates, the throttle is checked against them, and busy partitions take turns.
 
-    On a cluster with a published rule, the run follows that rule and holds the cluster's lease. `LeaseError` names the
+    A plan that retires or demotes a broker records that in the rule topic, and creates the topic if necessary. On a
+    cluster with that topic, the run follows the published rule and holds the cluster's lease. `LeaseError` names the
     run that has it, unless `take_over` is set. With `gives_way`, the run is cancelled when one without that option
     asks for the lease. With `ignore_cluster_rule=True`, it goes on although the rule differs or cannot be read.
 
+    Raises `RunFailedError`, whose `result` is the last step, if the plan is rejected or declined, if the run stops
+    early, or if a drained broker still has a replica. With `raise_errors=False` or `dry_run`, that step is returned.
     Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds.
     """
     cluster = Cluster(admin, timeout, topic_configs)
@@ -92,11 +98,12 @@ def apply(
         if dry_run:
             return step
         if driver.creation is not None:
-            return _create(driver.creation, step, confirm, progress)
-        confirmed = driver.confirm(step, confirm)
-        if confirmed is None:
-            return step
-        return driver.run(confirmed, progress)
+            step = _create(driver.creation, step, confirm, progress)
+        elif (confirmed := driver.confirm(step, confirm)) is not None:
+            step = driver.run(confirmed, progress)
+    if raise_errors and not has_succeeded(step, cancel=is_cancelling):
+        raise failure(step)
+    return step
 
 
 @dataclass
@@ -112,6 +119,9 @@ class _Driver:
     """False for `enforce`, whose runs never stop coming."""
     creation: Creation | None = None
     """Set by `begin` if the plan only creates partitions."""
+    preparation: Preparation | None = None
+    """Set by `begin` if the run has to create the rule topic."""
+    may_create_rule_topic: bool = True
 
     def begin(self, snapshot: str | None) -> ApplyStep:
         """Returns the validated first step, and takes the lease if the run needs it."""
@@ -119,7 +129,7 @@ class _Driver:
             return self._prepare(self._first_step())
         request = {**self.options, "plan": self.plan, "journal": self.journal.text}
         now = snapshot or self.cluster.observe(sizes=True)
-        step = apply_step(now, int(time.time()), first=True, created={}, inspections=[], **request)
+        step = apply_step(now, int(time.time()), first=True, created={}, inspections=[], **request, **self._offer)
         if step.is_creation:
             self.creation = Creation(self.cluster, now, request, self.warn)
             _check_topic_configs(step, self.cluster, self.warn)
@@ -137,20 +147,26 @@ class _Driver:
             if step.status in ACTIVE:
                 # A resumed run has no review that would show them.
                 for finding in step.findings:
-                    self.warn(finding.message)
+                    if finding.code != "THROTTLE_RAISED":
+                        self.warn(finding.message)
             return step
         self.lease.describe(_task(step))
         if step.plan is not None:
             self.cluster.require_alter()
         if ask is not None and not ask(step):
             return None
+        if self.preparation is not None:
+            self.preparation.run()
+            self.lease.take_new(self.cluster)
+            self.may_create_rule_topic = False
         if step.records:
             # Cancelling a deployment needs no lease, so a suspect in these records may have been cleared meanwhile.
             self.cluster.forget_rule()
             latest = self._decide(plan=self.plan, first=True)
             if latest.status == "rejected":
                 return latest
-            self.lease.write(latest.records)
+            # The snapshot may not show a new topic yet.
+            self.lease.write(latest.records or (step.records if step.rule_topic else ()))
             self.cluster.forget_rule()
         if step.rollback is not None:
             save_rollback(self.journal.path, step.rollback, keeps_earlier=self.keeps_rollbacks)
@@ -171,6 +187,9 @@ class _Driver:
                 return step
             if progress is not None:
                 progress(step)
+            for finding in step.findings:
+                if finding.code == "THROTTLE_RAISED":
+                    self.warn(finding.message)
             failures = self.cluster.perform(step.actions)
             self.cluster.pause()
             if self.lease.is_wanted and not self._is_cancelling:
@@ -182,6 +201,12 @@ class _Driver:
     @property
     def _is_cancelling(self) -> bool:
         return bool(self.options.get("cancel"))
+
+    @property
+    def _offer(self) -> dict[str, Any]:
+        """The argument that lets a first step ask for the rule topic. It depends on the latest snapshot."""
+        is_missing = self.cluster.reads_rule and not self.cluster.has_rule_topic
+        return {"creates_rule_topic": self.may_create_rule_topic and is_missing}
 
     def _decide(self, only: Collection[str] = (), **given: Any) -> ApplyStep:
         now = self.cluster.observe(sizes=True, only=only)
@@ -195,7 +220,7 @@ class _Driver:
     def _validate(self, own_snapshot: str | None = None, **given: Any) -> ApplyStep:
         """Returns a first step, after the inspections of brokers that it asks for."""
         now = own_snapshot or self.cluster.observe(sizes=True)
-        request = dict(plan=self.plan, journal=self.journal.text, **self.options, **given)
+        request = dict(plan=self.plan, journal=self.journal.text, **self.options, **self._offer, **given)
         if self.cluster.observer is not None:
             request["topic_overrides"] = self.cluster.observer.topic_overrides
         inspections: list[dict[str, Any]] = []
@@ -209,11 +234,17 @@ class _Driver:
         return step
 
     def _prepare(self, step: ApplyStep) -> ApplyStep:
-        """Takes the lease, and has Kafka check the plan's creations. Either can change the first step."""
+        """Takes the lease, and has Kafka check what the run creates. Either can change the first step."""
         if not self.dry_run:
             if not self.cluster.reads_rule:
                 self.lease.offer(self.cluster)
             elif _needs_lease(step) and self.lease.take(self.cluster):
+                step = self._first_step()
+        if step.rule_topic is not None:
+            self.preparation = Preparation(self.cluster, step.rule_topic, self.warn)
+            if problem := self.preparation.obstacle():
+                self.warn(f"later plans will not know which brokers this one retires or demotes: {problem}")
+                self.preparation, self.may_create_rule_topic = None, False
                 step = self._first_step()
         if not self._is_cancelling:
             _check_topic_configs(step, self.cluster, self.warn)

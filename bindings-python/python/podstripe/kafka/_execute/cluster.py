@@ -35,6 +35,7 @@ REQUEST_RECORDS = 10_000
 """The most records that the controller writes for one request: one for each topic, config and partition."""
 
 DESCRIBE = "Describe on the cluster and all topics"
+FOR_THROTTLE = " to throttle the copy; to copy at full speed, pass --throttle none or unthrottled=True"
 PERMISSIONS = {
     "setConfig": "AlterConfigs",
     "reassign": "Alter",
@@ -186,7 +187,8 @@ class Cluster:
                 break
             for action, error in rejected:
                 if isinstance(error, AuthorizationError):
-                    raise _denied(_permission(action)) from error
+                    is_throttle = action.kind == "setConfig" and action.value is not None
+                    raise _denied(_permission(action) + FOR_THROTTLE * is_throttle) from error
                 where = {"broker": action.broker, "topic": action.topic, "partition": action.partition}
                 failures.append({**where, "error": described(error)})
             if failures and kind == "setConfig":

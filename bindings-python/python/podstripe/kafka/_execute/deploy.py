@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from os import PathLike
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any
 
 from ..._calls import deploy_step
 from ..._reads import PROBE_TOPIC
@@ -21,6 +21,8 @@ from .commands import Command, Commands, arguments_of
 from .error import ExecutionError
 from .journal import Journal, opened
 from .lease import Lease, is_overruled
+from .outcome import failure, has_succeeded
+from .preparation import Preparation
 from .prober import Prober, delete_topic
 from .view import View, unreadable
 from .watch import Watch
@@ -44,17 +46,19 @@ def deploy(
     dry_run: bool = False,
     timeout: float = 30,
     verify: Command | None = None,
-    probe: bool | Literal["auto"] = False,
+    probe: bool = True,
     probe_client: AdminLike | None = None,
     take_over: bool = False,
     warn: Callable[[str], None] = warnings.warn,
     traffic: bool | None = None,
+    allow_uncoordinated: bool = False,
+    raise_errors: bool = True,
     **options: Any,
 ) -> DeployStep:
     """Runs a restart command for each broker, canary first, and watches through a `KafkaAdminClient`.
 
-    Returns the last step, whose `status` is `"done"` on success. The `options` are those of `podstripe.deploy_step`,
-    such as `brokers`, `canary` and `soak_seconds`. With `cancel=True`, `restart` may be `None`.
+    Returns the last step. The `options` are those of `podstripe.deploy_step`, such as `brokers`, `canary` and
+    `soak_seconds`. With `cancel=True`, `restart` may be `None`.
 
     The canary is a pod, or with `leader_canary=True` one broker that leads only canary partitions during the soak.
 
@@ -62,13 +66,13 @@ def deploy(
     `{pod}` are replaced in `restart`, in `verify`, which confirms a restarted broker's build, and in `undo`, which runs
     after a failure. `check` runs during the soak and after each later restart. All must exit with 0.
 
-    With `probe=True`, every broker is tested as a client throughout, and a bad verdict fails the deployment. With
-    `"auto"`, a missing permission is only a warning. The probe uses the listener and credentials of `probe_client`,
-    another `KafkaAdminClient`, or else those of `admin`. Giving that client implies `probe=True`.
+    Every broker is tested as a client throughout, and a bad verdict fails the deployment. If that is not permitted, the
+    deployment is rejected, unless `probe=False`. The probe uses the listener and credentials of `probe_client`, another
+    `KafkaAdminClient`, or else those of `admin`.
 
     With `traffic`, the applications' offsets are compared on both builds, and a bad verdict fails the deployment. The
-    default is to do that if the probe is asked for, even if it turns out not to be permitted. An application that stops
-    as soon as it reaches the new build holds the deployment, unless `disregard` names its topic or group.
+    default is to do that together with the probe. An application that stops as soon as it reaches the new build holds
+    the deployment, unless `disregard` names its topic or group.
 
     A restarted broker leads only after its configs and replicas have been compared with those before the restart. A
     change that endangers data holds the deployment, unless `accept_changes` names it. A hold or a failure moves the
@@ -76,22 +80,27 @@ def deploy(
     the rule topic records them, so that other plans do not let them lead.
 
     The state is kept in the file `journal`, and a call with the same file resumes the deployment. `confirm` is asked
-    before the first restart and after the soak. Without it, the deployment ends after the soak unless `promote=True`.
-    `progress` receives the other steps. With `dry_run`, the first step is returned and nothing is written or run.
+    before the first restart and after the soak. Without it, pass `promote=True` to go on after the soak, or
+    `canary_only=True` to end there. `progress` receives the other steps. With `dry_run`, the first step is returned
+    and nothing is written or run.
 
     A published rule and the cluster's lease apply as they do to `apply`, which describes `take_over`, `warn` and
-    `ignore_cluster_rule`. An undo waits for neither.
+    `ignore_cluster_rule`. An undo waits for neither. If the cluster has no rule topic, the deployment creates it, so
+    that other runs see its lease and its suspects. With `allow_uncoordinated`, it does not.
 
     To undo a build that has made the cluster unreachable, pass a function that connects as `admin`. It is called until
-    it succeeds.
+    it succeeds. The undo starts without it only if `address` has a bootstrap server that the journal has recorded, or
+    with `allow_unseen_cluster=True`.
 
-    Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds and no undo
-    can run.
+    Raises `RunFailedError`, whose `result` is the last step, if the deployment is rejected, declined, held, failed or
+    not promoted. With `raise_errors=False` or `dry_run`, that step is returned. Raises `ExecutionError` without a
+    permission, or if the cluster does not respond for `timeout` seconds and no undo can run.
     """
     if restart is None and not options.get("cancel"):
         raise TypeError("expected a restart command, or cancel=True")
-    if probe not in (True, False, "auto"):
-        raise TypeError(f'probe: expected True, False or "auto", got {probe!r}')
+    for name, value in {"probe": probe, "allow_uncoordinated": allow_uncoordinated}.items():
+        if not isinstance(value, bool):
+            raise TypeError(f"{name}: expected True or False, got {value!r}")
     if traffic not in (True, False, None):
         raise TypeError(f"traffic: expected True, False or None, got {traffic!r}")
     given = {"restart": restart, "undo": undo, "check": check, "verify": verify}
@@ -101,21 +110,29 @@ def deploy(
         if command is not None
     }
     options |= {f"has_{kind}": kind in templates for kind in ("check", "undo", "verify")}
-    options |= {"build": shlex.join(templates.get("restart", ())), "has_probe": bool(probe) or probe_client is not None}
-    options |= {"tests_features": True, "watches_traffic": options["has_probe"] if traffic is None else traffic}
+    is_cancelling = bool(options.get("cancel"))
+    has_probe = (probe or probe_client is not None) and not is_cancelling
+    options |= {"build": shlex.join(templates.get("restart", ())), "has_probe": has_probe}
+    options |= {"tests_features": True, "watches_traffic": has_probe if traffic is None else traffic}
     options |= {"inspects_brokers": True}
     with opened(Path(journal), read_only=dry_run) as stored, ExitStack() as stack:
         is_optional = bool(options.get("ignore_cluster_rule"))
         lease = Lease("deploy", stored.identify, warn, take_over=take_over, is_optional=is_optional)
         driver = _Driver(View(admin, timeout, stack), stored, Commands(templates), options, lease, warn)
+        driver.may_create_rule_topic = not allow_uncoordinated
         stack.callback(driver.clean_up, dry_run)
-        step = driver.begin(probe_client, may_skip_probe=probe == "auto" and probe_client is None)
+        step = driver.begin(probe_client)
+        if dry_run:
+            return step
         try:
-            return step if dry_run else driver.run(step, confirm, progress)
+            step = driver.run(step, confirm, progress)
         except KeyboardInterrupt:
             # The terminal's signal does not reach the commands, which have their own sessions.
             driver.commands.stop()
             raise
+    if raise_errors and not has_succeeded(step, cancel=is_cancelling, canary_only=bool(options.get("canary_only"))):
+        raise failure(step)
+    return step
 
 
 @dataclass
@@ -129,9 +146,12 @@ class _Driver:
     prober: Prober | None = None
     watch: Watch = field(default_factory=Watch)
     reported: set[str] = field(default_factory=set)
+    preparation: Preparation | None = None
+    """Set by `begin` if the deployment has to create the rule topic."""
+    may_create_rule_topic: bool = True
 
-    def begin(self, probe_client: AdminLike | None, *, may_skip_probe: bool) -> DeployStep:
-        """Returns the first step, once it is known whether the probe can run."""
+    def begin(self, probe_client: AdminLike | None) -> DeployStep:
+        """Returns the first step, once it is known whether the probe can run and the rule topic can be created."""
         if self.journal.text is not None:
             # The brokers with the new build must be known before the first read, so that it can avoid them.
             # Only a cancellation lists those of an ended deployment. Neither step is stored or performed.
@@ -145,19 +165,19 @@ class _Driver:
                 self._warn_of_interrupted(unfinished.unconfirmed)
         self.view.reads_rule &= not self.options.get("cancel")
         step = self.decide(first=True)
-        if step.probing is None or self.view.cluster is None:
+        if (cluster := self.view.cluster) is None:
             return step
-        self.prober = Prober(self.view.cluster, probe_client)
-        if (problem := self.prober.obstacle(step.probing, self.view.deployed)) is None:
-            return step
-        if not may_skip_probe:
-            raise ExecutionError(f"cannot probe: {problem}")
-        self.options |= {"has_probe": False, "probe_problem": problem}
-        step = self.decide(first=True)
-        if not step.findings:
-            apart = "apart from the applications' offsets, " if self.options["watches_traffic"] else ""
-            warnings.warn(f"{apart}only replication is watched: {problem}", stacklevel=3)
-        return step
+        problems: dict[str, Any] = {}
+        if step.probing is not None:
+            self.prober = Prober(cluster, probe_client)
+            if problem := self.prober.obstacle(step.probing, self.view.deployed):
+                problems |= {"has_probe": False, "probe_problem": problem}
+        if step.rule_topic is not None:
+            self.preparation = Preparation(cluster, step.rule_topic, self.warn)
+            if problem := self.preparation.obstacle():
+                problems["rule_topic_problem"] = problem
+        self.options |= problems
+        return self.decide(first=True) if problems else step
 
     def _warn_of_interrupted(self, brokers: Sequence[int]) -> None:
         """A command outlives a driver that was killed, and an undo does not wait for it."""
@@ -174,6 +194,11 @@ class _Driver:
             raise self.view.error
         samples = None if self.prober is None else self.prober.samples()
         known: dict[str, Any] = {"journal": self.journal.text, "first": first, "commands": states, "samples": samples}
+        if (connected := self.view.cluster) is not None:
+            servers = connected.admin.config["bootstrap_servers"]
+            self.options.setdefault("address", servers if isinstance(servers, str) else ",".join(servers))
+            is_missing = self.view.reads_rule and not connected.has_rule_topic
+            known["creates_rule_topic"] = self.may_create_rule_topic and is_missing
         step = deploy_step(now=int(time.time()), **cluster, **known, **self.watch.arguments(), **self.options)
         self.watch.remember(step)
         if self.view.error is not None and step.status == "stopped":
@@ -197,9 +222,18 @@ class _Driver:
             and self._take_lease(step)
         ):
             step = self.decide(first=True)
-        if step.status == "confirm" and not step.awaits_promotion:
-            if confirm is not None and not confirm(step):
-                return step
+        is_new = step.status == "confirm" and not step.awaits_promotion
+        if is_new and confirm is not None and not confirm(step):
+            return step
+        if step.rule_topic is not None and self.preparation is not None and self.view.cluster is not None:
+            self.preparation.run()
+            self.lease.take_new(self.view.cluster)
+            self.may_create_rule_topic = False
+            # Another run may have been quicker. If not, the deployment starts as it was confirmed.
+            if (latest := self.decide(first=True)).status not in ACTIVE:
+                return latest
+            step = step if is_new else latest
+        if is_new:
             self.journal.store(step.journal)
             step = self.decide(first=True)
         is_first = True

@@ -55,7 +55,8 @@ class Lease:
     """The lease of one run. Until `take` or `offer` finds the rule topic, it allows everything.
 
     `journal` returns the id of the run's journal. With `is_optional`, the run goes on if the topic cannot be used.
-    Only a run that `publishes` writes the topic's first record. After any other, the rule would seem to be lost.
+    Only a run that `publishes`, or that uses `take_new`, writes the topic's first record. After any other, the rule
+    would seem to be lost.
     """
 
     def __init__(
@@ -74,7 +75,7 @@ class Lease:
                 raise TypeError(f"{name}: expected True or False, got {value!r}")
         self._command, self._what, self._journal, self._warn = what, what, journal, warn
         self._take_over, self._gives_way, self._is_optional = take_over, gives_way, is_optional
-        self._publishes = publishes
+        self._publishes, self._is_new_topic = publishes, False
         self._run, self._identity = secrets.token_hex(8), ("", "")
         self._journal_id: str | None = None
         self._topic: RuleTopic | None = None
@@ -100,6 +101,11 @@ class Lease:
         cluster.forget_rule()
         Thread(target=self._keep, daemon=True).start()
         return True
+
+    def take_new(self, cluster: Cluster) -> None:
+        """Takes the lease in a topic that this run has just prepared. Read the cluster again then."""
+        self._publishes = self._is_new_topic = True
+        self.take(cluster)
 
     def offer(self, cluster: Cluster) -> None:
         """For a repair: takes the lease in the background if that is possible. Nothing waits for it from now on."""
@@ -252,6 +258,7 @@ class Lease:
                     take_over=self._take_over,
                     release=self._closed.is_set(),
                     demotions=demotions,
+                    is_new_topic=self._is_new_topic,
                 )
                 self._state, self.is_wanted = step.state, step.is_wanted
                 if step.status == "lost":

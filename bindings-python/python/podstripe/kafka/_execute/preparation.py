@@ -1,20 +1,26 @@
-"""Creates the rule topic, or makes an existing one fit for its first rule."""
+"""Creates the rule topic, or makes an existing one fit for its first record."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping
+from typing import TypeVar
 
 from kafka import errors
 
-from ... import ClusterAction, PublishStep
+from ... import ClusterAction, PublishStep, RuleTopicSetup
 from .._admin import Admin, PartitionMetadata
 from .._requests import words_of
 from .._rule_log import TOPIC
+from .._rule_topic import FAILURES, RuleTopic, cause_of
 from .actions import create_topics, set_configs
 from .cluster import PAUSE_SECONDS, Cluster
 from .error import ExecutionError
 
+Result = TypeVar("Result")
+
+RETRY_SECONDS = 0.25
+LASTING = (errors.AuthorizationError, errors.IncompatibleBrokerVersion, errors.UnsupportedVersionError)
 CONFIG_REJECTIONS = (errors.PolicyViolationError, errors.InvalidConfigurationError, errors.InvalidRequestError)
 """The errors with which a cluster may reject a config that it protects."""
 
@@ -22,13 +28,14 @@ CONFIG_REJECTIONS = (errors.PolicyViolationError, errors.InvalidConfigurationErr
 class Preparation:
     """Performs the `creation`, `moves` and `topic_configs` of a step."""
 
-    def __init__(self, cluster: Cluster, step: PublishStep, warn: Callable[[str], None]) -> None:
+    def __init__(self, cluster: Cluster, step: PublishStep | RuleTopicSetup, warn: Callable[[str], None]) -> None:
         self._cluster, self._step, self._warn = cluster, step, warn
         self._configs = dict(step.topic_configs)
         self._permission = f"{'Create' if step.creation else 'AlterConfigs'} on topic {TOPIC}"
 
     def check(self) -> None:
         """Has Kafka validate the change, and leaves out the optional configs that it rejects. Changes nothing."""
+        retrying(self._cluster, RuleTopic(self._cluster.admin).require_access)
         if self._step.moves:
             self._cluster.require_alter()
         error = self._send(self._configs, validate_only=True)
@@ -42,6 +49,14 @@ class Preparation:
                 else:
                     self._warn(f"the cluster rejects {name}={wanted[name]} for topic {TOPIC}, so its default applies")
         self._raise(error)
+
+    def obstacle(self) -> str | None:
+        """Like `check`, but returns what prevents the change."""
+        try:
+            self.check()
+        except ExecutionError as error:
+            return str(error)
+        return None
 
     def run(self) -> bool:
         """Makes the change. Returns `False` if someone else has created the topic meanwhile."""
@@ -57,7 +72,7 @@ class Preparation:
             raise ExecutionError(f"Kafka would not move topic {TOPIC}: {failures[0]['error']}")
         while not self._cluster.ask(self._has_moved):
             if time.monotonic() > deadline:
-                raise ExecutionError(f"topic {TOPIC} has not moved within {self._cluster.timeout:g} s; publish again")
+                raise ExecutionError(f"topic {TOPIC} has not moved within {self._cluster.timeout:g} s; try again")
             time.sleep(PAUSE_SECONDS / 2)
 
     def _has_moved(self, admin: Admin) -> bool:
@@ -86,3 +101,15 @@ class Preparation:
         if error is not None and not isinstance(error, errors.TopicAlreadyExistsError):
             verb = "create" if self._step.creation else "configure"
             raise ExecutionError(f"Kafka would not {verb} topic {TOPIC}: {words_of(error)}") from error
+
+
+def retrying(cluster: Cluster, job: Callable[[], Result]) -> Result:
+    """Calls a function until the rule topic responds, which a new one does not at first."""
+    deadline = time.monotonic() + cluster.timeout
+    while True:
+        try:
+            return job()
+        except FAILURES as error:
+            if isinstance(error, LASTING) or time.monotonic() > deadline:
+                raise ExecutionError(f"cannot use topic {TOPIC}: {cause_of(error)}") from error
+        time.sleep(RETRY_SECONDS)

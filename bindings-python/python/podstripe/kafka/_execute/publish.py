@@ -8,24 +8,20 @@ from collections.abc import Callable, Mapping
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeVar
-
-from kafka.errors import AuthorizationError
+from typing import TYPE_CHECKING, Any
 
 from ..._calls import load, publish_step
 from .._admin import AdminLike
-from .._rule_log import TOPIC
-from .._rule_topic import FAILURES, RuleTopic, cause_of
+from .._rule_topic import RuleTopic
 from .cluster import Cluster
 from .error import ExecutionError
 from .lease import POLL_SECONDS, Lease, identity
-from .preparation import Preparation
+from .outcome import failure, has_succeeded
+from .preparation import Preparation, retrying
 
 if TYPE_CHECKING:
     from ... import PublishStep
     from ...typing import CanaryLike, IdsLike, RulesLike, TextLike
-
-Result = TypeVar("Result")
 
 
 def publish(
@@ -44,6 +40,7 @@ def publish(
     warn: Callable[[str], None] = warnings.warn,
     retiring: IdsLike | None = None,
     demoted: IdsLike | None = None,
+    raise_errors: bool = True,
 ) -> PublishStep:
     """Stores pods and rules in the cluster through a kafka-python `KafkaAdminClient`, so that every client finds them.
 
@@ -52,11 +49,12 @@ def publish(
     With `withdraw`, the cluster has no rule afterwards. The first call creates the topic `__podstripe_rule`, or
     replicates and compacts one that holds no rule yet.
 
-    Returns the last step, whose `status` is `"done"` on success, and `"rejected"` if someone else has published
-    meanwhile. `confirm` receives the change and may decline it. With `dry_run`, that step is returned. `take_over` and
-    `warn` are as for `apply`. With `ignore_cluster_rule`, records that cannot be read are replaced.
+    Returns the last step. `confirm` receives the change and may decline it. With `dry_run`, that step is returned.
+    `take_over`, `warn` and `raise_errors` are as for `apply`. With `ignore_cluster_rule`, records that cannot be read
+    are replaced.
 
-    Raises `ExecutionError` without a permission or the lease, or if the cluster does not respond for `timeout` seconds.
+    Raises `RunFailedError` if the change is declined, or if someone else has published meanwhile. Raises
+    `ExecutionError` without a permission or the lease, or if the cluster does not respond for `timeout` seconds.
     """
     if withdraw and any(given is not None for given in (pods, canary, rules, retiring, demoted)):
         raise TypeError("withdraw cannot be used together with pods, canary, rules, retiring or demoted")
@@ -74,18 +72,22 @@ def publish(
             raise ExecutionError(problem)
         return partial(publish_step, wanted, withdraw=withdraw, ignore_cluster_rule=ignore_cluster_rule, by=by, at=at)
 
+    def checked(last: PublishStep) -> PublishStep:
+        if raise_errors and not dry_run and not has_succeeded(last):
+            raise failure(last)
+        return last
+
     decide = observe()
     step = decide(log=cluster.rule_facts.get("ruleLog"))
     if step.status != "confirm":
-        return step
-    _retrying(cluster, topic.require_access)
+        return checked(step)
     preparation = Preparation(cluster, step, warn)
     preparation.check()
     if dry_run or (confirm is not None and not confirm(step)):
-        return step
+        return checked(step)
     if not preparation.run():
         # A consumer may have created the topic, with the cluster's defaults.
-        log = _retrying(cluster, topic.read)
+        log = retrying(cluster, topic.read)
         cluster.forget_rule()
         decide = observe()
         preparation = Preparation(cluster, decide(log=log, revision=step.revision), warn)
@@ -107,21 +109,9 @@ def publish(
             time.sleep(POLL_SECONDS)
         return None
 
-    _retrying(cluster, repair)
+    retrying(cluster, repair)
     with closing(lease):
         lease.take(cluster)
-        while (last := _retrying(cluster, write)) is None:
+        while (last := retrying(cluster, write)) is None:
             continue
-        return last
-
-
-def _retrying(cluster: Cluster, job: Callable[[], Result]) -> Result:
-    """Calls a function until the topic responds, which a new one does not at first."""
-    deadline = time.monotonic() + cluster.timeout
-    while True:
-        try:
-            return job()
-        except FAILURES as error:
-            if isinstance(error, AuthorizationError) or time.monotonic() > deadline:
-                raise ExecutionError(f"cannot use topic {TOPIC}: {cause_of(error)}") from error
-        time.sleep(POLL_SECONDS / 2)
+    return checked(last)

@@ -41,7 +41,7 @@ pub(super) fn run(dice: &mut Dice, recorder: &mut Recorder) {
         // On a cluster of this size, most steps read only some topics.
         kafka = kafka.with("idle", &vec![&[1, 2][..]; 1_000], 0);
     }
-    let other_plan = Plan { entries: plan.entries[1..].into() };
+    let other_plan = Plan::new(plan.entries[1..].into());
     let plans = [saved(plan.clone(), &kafka), saved(other_plan, &kafka)];
     let mut driver = Driver::new(kafka, plans[0].clone());
     driver.request.max_moves_per_broker = [None, Some(1), Some(3)][dice.below(3)];
@@ -104,7 +104,7 @@ pub(super) fn run_stored(text: &str, option: &str, recorder: &mut Recorder) -> S
     // A journal has only a digest of its plan, so it gets that of the driver's.
     kafka = kafka.with("other", &[&[1, 2, 3]], 10);
     let entry = PlanEntry { topic: "other".into(), partition: 0, replicas: vec![1, 2, 4], log_dirs: None };
-    let mut driver = Driver::new(kafka.clone(), saved(Plan { entries: vec![entry] }, &kafka));
+    let mut driver = Driver::new(kafka.clone(), saved(Plan::new(vec![entry]), &kafka));
     let own: Value = serde_json::from_str(&driver.decide().journal.unwrap().to_text()).unwrap();
     for field in ["plan", "clusterId"] {
         journal[field] = own[field].clone();

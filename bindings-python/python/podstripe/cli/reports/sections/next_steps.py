@@ -6,6 +6,7 @@ import shlex
 from typing import TYPE_CHECKING
 
 from .... import LimitExceededError
+from ...._consent import FOR_APPLY
 from ...io.settings import RULE_OPTIONS, RULE_SWITCHES, is_typed, setting, typed_arguments
 from ...layout.listing import ids
 from ...layout.page import BLANK, Line, Page, Span, Tone, printable
@@ -22,24 +23,6 @@ SOURCES = (
 )
 FILTERS = ("--topic", "--topic-regex", "--exclude-topic")
 IF_ACCEPTED = "if you accept the risks above, "
-CONSENT = {
-    "REPLICATION_FACTOR_CHANGE": "--allow-replication-factor-change if the change is intended",
-    "ISOLATION_BROKEN": "--allow-isolation-violations if that is intended",
-    "MOVE_BLOCKS_WRITES": "--allow-blocked-writes if these writes may fail during the copy",
-    "DISK_FULL": "--max-disk-percent to raise the limit",
-    "RESTART_NEEDS_DOWNTIME": "--allow-downtime to restart them anyway",
-    "NO_ISOLATED_PARTITION": "--allow-uncontained to deploy anyway",
-    "QUORUM_IN_POD": "--allow-uncontained to deploy anyway",
-    "CANARY_NOT_DEPLOYED": (
-        "--leader-canary, or --pod NAME to choose the first pod, or --allow-uncontained, without --soak, --check or "
-        "--canary-only, to restart without a canary"
-    ),
-    "HAND_BACK_UNAVAILABLE": "--allow-uncontained to deploy anyway",
-    "RULE_CONFLICT": "--ignore-cluster-rule to use your own settings; or remove them, or publish them",
-    "RUN_UNFINISHED": "--cancel to end it",
-    "SUSPECT_BROKER": "--retry if the fault is gone",
-}
-"""The option that lifts each error."""
 
 
 def next_step(page: Page, sentence: str, command: Sequence[str] = ()) -> list[Line]:
@@ -119,13 +102,14 @@ def rejection(page: Page, for_apply: Validation | None, shown: Sequence[Cause]) 
         )
     codes: dict[str, str] = {it.code: it.code for it in shown}
     # The plan's own limit is the whole disk, or one that the user chose.
-    can_consent = "DISK_FULL" not in codes and all(it.code in CONSENT for it in errors)
+    can_consent = "DISK_FULL" not in codes and all(it.code in FOR_APPLY for it in errors)
     if "DISK_NEARLY_FULL" in codes:
         codes.setdefault("DISK_FULL", "DISK_NEARLY_FULL")
     reasons = ", ".join(codes.get(it.code, f"{it.code} ({it.message})") for it in errors)
     sentence = f"apply would reject this plan, so resolve {reasons} and plan again"
     if can_consent:
-        sentence += f". Or give apply {', and '.join(CONSENT[it.code] for it in errors)}"
+        options = dict.fromkeys(FOR_APPLY[it.code].for_command for it in errors)
+        sentence += f". Or give apply {', and '.join(options)}"
     return next_step(page, sentence)
 
 

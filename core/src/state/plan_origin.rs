@@ -1,0 +1,122 @@
+//! What a plan that podstripe has made remembers: its starting state, its goal and its throttle.
+//!
+//! It is one short text beside the partitions. So it survives copying and JSON in every language, costs little to pass
+//! between them, and leaves the rows as Kafka's tools expect them.
+
+use alloc::{borrow::Cow, string::String, sync::Arc, vec::Vec};
+use serde::{Deserialize, Serialize};
+
+use super::{ClusterState, PlacementDetails, Plan, PlanGoal, Start};
+use crate::{
+    error::{Error, ErrorCode},
+    sorted_map::SortedMap,
+    sorting::OrderBy as _,
+};
+
+/// The field of a plan that holds its origin.
+pub(crate) const PLAN_ORIGIN: &str = "podstripeOrigin";
+const VERSION: u8 = 1;
+
+/// The starting state, goal and throttle of a plan, as an opaque text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PlanOrigin(pub(crate) String);
+
+/// Changing these types changes the format.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+struct Stored {
+    version: u8,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cluster_id: Option<String>,
+    #[serde(default, skip_serializing_if = "PlanGoal::is_none")]
+    goal: PlanGoal,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    throttle: Option<u64>,
+    from: Vec<StoredTopic>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredTopic {
+    name: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    id: Option<String>,
+    /// Each row is a partition's id, followed by its replicas.
+    rows: Vec<Vec<i32>>,
+}
+
+/// Everything in an origin apart from the replicas and the goal.
+pub(crate) struct OriginContext<'a> {
+    topic_ids: SortedMap<&'a str, &'a str>,
+    cluster_id: Option<&'a str>,
+    throttle: Option<u64>,
+}
+
+impl<'a> OriginContext<'a> {
+    pub(crate) fn new(current: &'a ClusterState, cluster_id: Option<&'a str>, throttle: Option<u64>) -> Self {
+        let ids = current.topics.iter().filter_map(|topic| Some((topic.name.as_str(), topic.id.as_deref()?)));
+        Self { topic_ids: ids.collect(), cluster_id, throttle }
+    }
+}
+
+impl PlanOrigin {
+    /// Returns the origin of a plan that starts from the assignment `start`, or `None` if there is nothing to remember.
+    pub(crate) fn new(start: &Plan, goal: &PlanGoal, context: &OriginContext<'_>) -> Option<Self> {
+        if start.entries.is_empty() && goal.is_none() {
+            return None;
+        }
+        let mut from = Vec::new();
+        for entries in start.entries.chunk_by(|left, right| left.topic == right.topic) {
+            let name = entries.first()?.topic.clone();
+            let id = context.topic_ids.get(name.as_str()).map(|id| (*id).into());
+            let rows = entries.iter().map(|it| [&[it.partition], it.replicas.as_slice()].concat()).collect();
+            from.push(StoredTopic { name, id, rows });
+        }
+        let stored = Stored {
+            version: VERSION,
+            cluster_id: context.cluster_id.map(Into::into),
+            goal: goal.clone(),
+            throttle: context.throttle,
+            from,
+        };
+        serde_json::to_string(&stored).ok().map(Self)
+    }
+
+    fn details(&self) -> Result<PlacementDetails, Error> {
+        let stored = serde_json::from_str::<Stored>(&self.0).ok().filter(|it| it.version == VERSION);
+        let stored = stored.ok_or_else(|| {
+            let message =
+                format_args!("plan: its {PLAN_ORIGIN} is damaged or needs a newer podstripe; plan again");
+            Error::new(ErrorCode::InvalidRequest, message).with_field("plan")
+        })?;
+        let mut details = PlacementDetails::from(stored.goal);
+        details.cluster_id = stored.cluster_id;
+        details.throttle = stored.throttle.filter(|rate| *rate > 0);
+        for StoredTopic { name, id, rows } in stored.from {
+            let (topic, topic_id) = (Arc::<str>::from(name), id.map(Arc::<str>::from));
+            for mut replicas in rows.into_iter().filter(|row| row.len() > 1) {
+                let partition = replicas.remove(0);
+                details.starts.push(Start {
+                    topic: topic.clone(),
+                    partition,
+                    replicas,
+                    topic_id: topic_id.clone(),
+                });
+            }
+        }
+        if !details.starts.is_sorted_by(|left, right| left.key() <= right.key()) {
+            details.starts.order_by(|left, right| left.key().cmp(&right.key()));
+        }
+        Ok(details)
+    }
+}
+
+impl Plan {
+    /// Returns the details that the plan carries itself, or else those that were given with it.
+    pub(crate) fn details_or<'d>(
+        &self,
+        given: &'d PlacementDetails,
+    ) -> Result<Cow<'d, PlacementDetails>, Error> {
+        self.origin.as_ref().map_or(Ok(Cow::Borrowed(given)), |origin| origin.details().map(Cow::Owned))
+    }
+}
