@@ -47,13 +47,13 @@ $(VENV)/created:
 	$(BIN)/python -m pip install -q --upgrade -c constraints.txt pip
 	$(STAMP)
 
-GROUPS := $(patsubst %,$(VENV)/%.group,demo sandbox check test docs integration release)
+GROUPS := $(patsubst %,$(VENV)/%.group,demo sandbox check test ansible docs integration release)
 $(GROUPS): $(VENV)/%.group: pyproject.toml constraints.txt | $(VENV)/created
 	$(BIN)/python -m pip install -q --no-compile -c constraints.txt --group $*
 	$(STAMP)
 $(VENV)/sandbox.group $(VENV)/check.group $(VENV)/docs.group: | $(VENV)/demo.group
 $(VENV)/test.group: | $(VENV)/check.group
-$(VENV)/release.group: | $(VENV)/test.group
+$(VENV)/ansible.group $(VENV)/release.group: | $(VENV)/test.group
 $(VENV)/integration.group: | $(VENV)/kafka-tools.group
 
 # kafka-tools and kafka-python both provide a module named `kafka`, so kafka-tools gets its own folder.

@@ -148,7 +148,7 @@ kafka-live: $(VENV)/test.group python python-installed js jvm
 	$(LIVE_TEST) -m "$(MARKS)" -k "$(SELECT)" $(SHARED_CLUSTER_TESTS)
 
 # The tutorial and the guides. Each has its own cluster, which must not run beside that of the other tests.
-test-sandbox: $(VENV)/test.group python python-installed
+test-sandbox: $(VENV)/ansible.group python python-installed
 	@tools/need java
 	$(LIVE_TEST) -m "$(MARKS)" tests/live/test_sandbox.py tests/live/manual
 

@@ -48,7 +48,8 @@ class EnforcedCluster:
         return [sorted(each) for each in self.topics[name]["replicas"]]
 
     def once(self, **options):
-        return enforce(None, self.journal, **RULE | {"yes": True, "once": True, "progress": self.record} | options)
+        defaults = RULE | {"yes": True, "once": True, "progress": self.record, "raise_errors": False}
+        return enforce(None, self.journal, **defaults | options)
 
     def run(self, seconds, timeline=None, **options):
         """Runs for this long, and calls each function of `timeline` at its time."""
@@ -132,8 +133,10 @@ class EnforcedCluster:
         progress=None,
         warn=None,
         gives_way=False,
+        raise_errors=True,
         **options,
     ) -> ApplyStep:
+        assert not raise_errors
         self.layout()
         if options.get("cancel"):
             assert not dry_run

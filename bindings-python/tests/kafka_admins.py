@@ -104,7 +104,7 @@ def kafka_python(version=(4, 3), **others: Any) -> Admin:
         "DescribeConfigsRequest": SimpleNamespace(results=[SimpleNamespace(error_code=0, configs=[])]),
         "DescribeQuorumRequest": UnsupportedVersionError(),
         "MetadataRequest": SimpleNamespace(
-            cluster_id="x", brokers=[SimpleNamespace(node_id=1, host="k1", port=9092, rack="a")]
+            cluster_id="x", controller_id=1, brokers=[SimpleNamespace(node_id=1, host="k1", port=9092, rack="a")]
         ),
         "DescribeLogDirsRequest": log_dirs(),
         "ConsumerGroupDescribeRequest": consumer_group(),

@@ -20,7 +20,7 @@ FUNCTIONS = (
     *("parse", "convert", "generate", "generateText", "diff", "validate"),
     *("audit", "preflight", "compare", "recommend", "blastRadius", "rollout", "explain", "impact", "findStrays"),
     *("merge", "savePlan", "applyStep", "deployStep", "probeStep", "probeVerdict", "leaseStep", "publishStep"),
-    "createStep",
+    *("createStep", "canRestart"),
     # Those of a single hash give a number.
     *("topicHashes", "followerStart", "copyTime", "partitionFor", "keyGrowth", "assignPartitions"),
 )

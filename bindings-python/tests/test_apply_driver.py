@@ -79,7 +79,8 @@ def test_a_run_is_cancelled_although_its_journal_cannot_be_written(tmp_path):
 
 def test_a_run_is_cancelled_although_its_plan_is_damaged(tmp_path):
     journal, warnings, admin = tmp_path / "plan.journal", [], moving_admin()
-    journal.write_text(apply_step(read(admin, ["brokers", "topics"]), 0, plan=plan([1, 2], [1])).journal)
+    first = apply_step(read(admin, ["brokers", "topics"]), 0, plan=plan([1, 2], [1]), unthrottled=True)
+    journal.write_text(first.journal)
     assert apply(admin, '{"partitions": [', journal, cancel=True, warn=warnings.append).status == "cancelled"
     assert warnings[0].endswith("going on without the plan")
 

@@ -32,7 +32,7 @@ CALLS: dict[str, Any] = {
         for name in ("findStrays", "followerStart", "copyTime", "partitionFor", "keyGrowth", "assignPartitions")
     },
     **{name: by_name(name) for name in ("isolate", "drain", "fill", "fix", "changeReplicationFactor")},
-    **{name: by_name(name) for name in ("balanceLeaders", "rebalance", "batches", "rollback", "elect")},
+    **{name: by_name(name) for name in ("balanceLeaders", "rebalance", "batches", "rollback", "elect", "canRestart")},
     **{name: by_name(name) for name in ("topicHash", "topicHashes", "groupHash")},
     **{
         name: by_name(name)

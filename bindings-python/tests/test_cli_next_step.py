@@ -43,7 +43,8 @@ def test_only_a_plain_plan_needs_consent_for_another_replication_factor():
     job = ("change-replication-factor", *SOURCE, "--replication-factor", 4)
     assert "podstripe apply plan.json" in next_step(*job, "--save", "plan.json")
     assert "podstripe apply plan.json" in next_step("validate", "plan.json", *SOURCE)
-    Path("plain.json").write_text(podstripe(*job, "--reassignment-json").out)
+    plan = json.loads(podstripe(*job, "--reassignment-json").out)
+    Path("plain.json").write_text(json.dumps({"version": 1, "partitions": plan["partitions"]}))
     assert "give apply --allow-replication-factor-change" in next_step("validate", "plain.json", *SOURCE)
 
 

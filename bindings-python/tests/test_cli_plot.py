@@ -112,7 +112,7 @@ class TestRollout:
     def test_all_must_wait(self, path: Path) -> None:
         partition = {"partition": 0, "replicas": [1, 2, 3, 4, 5, 6], "leader": 1, "isr": [1, 2]}
         drawn = Drawn(path, *ROLLOUT, stdin=json.dumps({"topics": [{"name": "t", "partitions": [partition]}]}))
-        assert drawn.texts[1] == "6 brokers, 2 steps, 2 must wait"
+        assert drawn.texts[1] == "6 brokers, 4 steps, 2 must wait"
         assert drawn.texts.count("must wait") == 2
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import Any
 
@@ -106,7 +107,7 @@ class TestAGoalThatCannotBeReached:
 
     def test_says_so_beside_the_empty_plan(self) -> None:
         ended = podstripe(*FOUR, "--reassignment-json")
-        assert (ended.code, ended.out) == (1, '{"version":1,"partitions":[]}\n')
+        assert (ended.code, json.loads(ended.out)["partitions"]) == (1, [])
         assert "podstripe: error TOO_FEW_BROKERS: " in ended.err and "podstripe: no plan: 1 partition " in ended.err
 
     def test_can_be_planned_in_part(self) -> None:

@@ -10,6 +10,7 @@ from podstripe.cli.app import COMMANDS, application
 from podstripe.cli.framework.common_options import COMMON_OPTIONS
 
 ARGUMENTS = {
+    "can-restart": "BROKER",
     "apply": "PLAN",
     "batches": "PLAN",
     "convert": "FILE",

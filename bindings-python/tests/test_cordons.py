@@ -8,7 +8,9 @@ from test_troubled_brokers import receivers
 
 from podstripe import apply_step, load
 
-RELEASES = pytest.mark.parametrize(("version", "is_accepted"), [("4.3", True), ("4.4", False)])
+RELEASES = pytest.mark.parametrize(
+    ("version", "is_accepted"), [("4.3.1", True), ("4.3.2", False), ("4.3", False), ("4.4", False)]
+)
 
 
 def cordoned(version):
@@ -27,7 +29,7 @@ def errors(result):
 
 
 @RELEASES
-def test_a_plan_may_keep_a_replica_there_only_in_4_3(version, is_accepted):
+def test_a_plan_may_keep_a_replica_there_only_in_4_3_1(version, is_accepted):
     cluster, plan = cordoned(version), moving(0, [2, 1, 3])
     checked = cluster.validate(plan)
     assert (not errors(checked)) == is_accepted
@@ -36,13 +38,13 @@ def test_a_plan_may_keep_a_replica_there_only_in_4_3(version, is_accepted):
 
 
 @RELEASES
-def test_a_new_replica_there_is_an_error_that_blames_kafka_only_in_4_4(version, is_accepted):
+def test_a_new_replica_there_is_an_error_that_blames_kafka_from_4_3_2_on(version, is_accepted):
     (message,) = errors(cordoned(version).validate(moving(3, [1, 2, 3])))
     assert ("Kafka rejects" in message) != is_accepted
 
 
 @RELEASES
-def test_a_drain_of_another_broker_leaves_its_replicas_in_4_3(version, is_accepted):
+def test_a_drain_of_another_broker_leaves_its_replicas_in_4_3_1(version, is_accepted):
     planned = cordoned(version).drain([2])
     assert 1 not in receivers(planned)
     assert any(1 in it.removed for it in planned.moves) != is_accepted
@@ -57,14 +59,14 @@ def test_draining_it_says_that_the_rollback_would_be_rejected(version, is_accept
     assert ("ROLLBACK_REJECTED" in cluster.drain([2]).notes) != is_accepted
 
 
-def test_a_cordon_does_not_prevent_a_demotion_in_4_3():
-    cluster = cordoned("4.3")
+def test_a_cordon_does_not_prevent_a_demotion_in_4_3_1():
+    cluster = cordoned("4.3.1")
     assert 2 not in leaders(cluster.after(cluster.balance_leaders([2])))
-    assert not errors(load(cordoned("4.4"), kafka_version="4.3").validate(moving(0, [2, 1, 3])))
+    assert not errors(load(cordoned("4.4"), kafka_version="4.3.1").validate(moving(0, [2, 1, 3])))
 
 
 @RELEASES
-def test_a_new_topic_there_is_a_warning_in_4_3(version, is_accepted):
+def test_a_new_topic_there_is_a_warning_in_4_3_1(version, is_accepted):
     rows = [{"topic": "new", "partition": 0, "replicas": [1, 2, 3], "from": []}]
     checked = cordoned(version).validate({"version": 1, "podstripePlan": 1, "partitions": rows})
     (finding,) = (it for it in checked.findings if "cordoned" in it.message)

@@ -49,7 +49,8 @@ class Controller:
         return cluster.save_plan(cluster.place({"topics": topics, "defaults": {"retention.ms": 5}}, seed=1))
 
     def apply(self, plan, folder, **options):
-        return apply(self.admin, plan, folder / "plan.journal", warn=self.warnings.append, **options)
+        journal = folder / "plan.journal"
+        return apply(self.admin, plan, journal, warn=self.warnings.append, raise_errors=False, **options)
 
 
 def test_one_topic_takes_one_read_and_one_request(monkeypatch, tmp_path):

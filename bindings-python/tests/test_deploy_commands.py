@@ -95,10 +95,12 @@ def test_an_undo_runs_although_the_cluster_cannot_be_reached(root, tmp_path):
     with pytest.raises(ExecutionError, match="connection refused"):
         deploy(unreachable, None, journal, cancel=True)
     assert not list(tmp_path.glob("undone.*"))
+    options = {"undo": ["touch", f"{tmp_path}/undone.{{broker}}"], "cancel": True, "deadline_seconds": 2}
+    with pytest.raises(ExecutionError, match=r"has recorded no address.*allow_unseen_cluster=True"):
+        deploy(unreachable, None, journal, **options)
+    assert not list(tmp_path.glob("undone.*"))
     with pytest.raises(ExecutionError, match=r"waited 2 s: cannot read the cluster \(connection refused\)"):
-        deploy(
-            unreachable, None, journal, undo=["touch", f"{tmp_path}/undone.{{broker}}"], cancel=True, deadline_seconds=2
-        )
+        deploy(unreachable, None, journal, allow_unseen_cluster=True, **options)
     assert sorted(path.name for path in tmp_path.glob("undone.*")) == ["undone.4", "undone.5", "undone.6"]
 
 
@@ -126,6 +128,7 @@ def test_a_first_step_that_waits_for_the_lease_is_still_a_first_step(monkeypatch
         demotions=None,
         is_undoing=False,
         awaits_promotion=False,
+        rule_topic=None,
     )
     steps, firsts = iter([restart, SimpleNamespace(status="done", journal="", demotions=None)]), []
     lease = Mock(**{"take.return_value": False, "confirm.side_effect": [False, True]})
@@ -239,14 +242,21 @@ def test_the_example_check_fails_once_the_application_counts_an_error(root, tmp_
     assert check()[0] == 1
 
 
-def test_the_command_undoes_without_a_terminal_although_the_cluster_cannot_be_reached(root, tmp_path):
+@pytest.mark.parametrize(("is_recorded", "consent"), [(False, []), (False, ["--yes"]), (True, [])])
+def test_the_command_undoes_an_unreachable_cluster_only_at_its_address_or_with_yes(
+    root, tmp_path, is_recorded, consent
+):
     journal = tmp_path / "deploy.journal"
-    journal.write_bytes((root / "tests/compat/stored-d68981f1/deploy-failed.journal").read_bytes())
+    stored = json.loads((root / "tests/compat/deploy-journal-8.json").read_bytes())
     # The socket does not listen, so every connection is refused.
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         server = f"127.0.0.1:{closed.getsockname()[1]}"
+        journal.write_text(json.dumps(stored | {"address": server if is_recorded else "127.0.0.1:1"}))
         options = ["--bootstrap-server", server, "--timeout", "1", "--deadline", "1", "--journal", str(journal)]
-        ran = podstripe("deploy", "--cancel", "--undo", f"touch {tmp_path}/undone.{{broker}}", *options)
-    assert "the undo goes on without seeing the cluster" in ran.err
-    assert sorted(path.name for path in tmp_path.glob("undone.*")) == ["undone.4", "undone.5", "undone.6"]
+        ran = podstripe("deploy", "--cancel", "--undo", f"touch {tmp_path}/undone.{{broker}}", *options, *consent)
+    undone = sorted(path.name for path in tmp_path.glob("undone.*"))
+    if is_recorded or consent:
+        assert undone == ["undone.4", "undone.5", "undone.6"]
+    else:
+        assert (ran.code, undone) == (1, []) and "has seen it at 127.0.0.1:1" in ran.out and "--yes" in ran.out

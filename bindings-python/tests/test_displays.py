@@ -73,6 +73,7 @@ def results_of(cluster):
         *(cluster.validate(plan), cluster.impact(plan), cluster.batches(plan), cluster.rollback(plan)),
         *(cluster.diff(cluster.after(plan)), cluster.audit(), cluster.take_down(0), cluster.add_brokers(3)),
         *(cluster.blast_radius(), cluster.blast_radius(0), cluster.rollout(), cluster.preflight()),
+        cluster.can_restart(0),
         *(cluster.recommend(), cluster.compare([{"interval": 10, "podSize": 3}]), cluster.find_strays()),
         *(placed, placed.topics, placed.topics["wide"], placed.topics["wide"].flat, placed.findings, placed.load),
         *(cluster.explain(new[0], seed=1), cluster.topic_hashes(), cluster.create_step(placed)),

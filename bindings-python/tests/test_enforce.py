@@ -11,7 +11,7 @@ from enforced_cluster import EnforcedCluster
 from kafka_admins import kafka_python
 
 from podstripe import Finding, InvalidRequestError, apply_step
-from podstripe.kafka import ExecutionError
+from podstripe.kafka import ExecutionError, RunFailedError
 from podstripe.kafka._enforce import metrics
 from podstripe.kafka._enforce.connection import Connection
 
@@ -435,14 +435,25 @@ def test_no_event_repeats_a_finding(cluster):
 
 
 def test_no_records_move_to_a_leader_that_would_delete_them(cluster, monkeypatch):
-    warning = Finding(
-        code="RETENTION_SHORTER", severity="warning", message="shorter", topic=None, partition=None, brokers=()
-    )
-    monkeypatch.setattr(
-        "enforced_cluster.apply_step", lambda *a, **k: replace(apply_step(*a, **k), findings=(warning,))
-    )
+    error = Finding(code="RETENTION_SHORTER", severity="error", message="shorter", topic="new", partition=0, brokers=())
+
+    def rejecting(*arguments, **options):
+        return replace(apply_step(*arguments, **options), status="rejected", findings=(error,))
+
+    monkeypatch.setattr("enforced_cluster.apply_step", rejecting)
     cluster.create("new", MIXED, size=700)
     event = cluster.once()
-    assert (event.status, codes(event), cluster.changes) == ("incomplete", {"RETENTION_SHORTER"}, [])
-    cluster.sizes["new"] = 0
-    assert cluster.once().status == "compliant"
+    assert (event.status, codes(event), cluster.changes) == (
+        "incomplete",
+        {"RETENTION_SHORTER", "ORDINARY_INSIDE_POD"},
+        [],
+    )
+
+
+def test_a_single_check_that_leaves_a_violation_raises(cluster):
+    cluster.create("large", MIXED, size=1001)
+    with pytest.raises(RunFailedError, match="incomplete: some partitions cannot move") as raised:
+        cluster.once(max_bytes=1000, raise_errors=True)
+    assert raised.value.result.violations == 1
+    assert cluster.once(yes=False, raise_errors=True).status == "planned"
+    assert cluster.once(raise_errors=True).status == "compliant"

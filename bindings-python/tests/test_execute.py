@@ -74,8 +74,8 @@ def test_the_output_of_generate_is_a_plan_with_its_starting_state():
 def test_a_stored_plan_opens_whole(root):
     text = (root / "tests/compat/saved-plan-1.json").read_text()
     assert save_plan(None, text) == text.strip()
-    with pytest.raises(InvalidRequestError, match="expected the number 1, 2, 3 or 4"):
-        save_plan(None, text.replace('"podstripePlan":1', '"podstripePlan":5'))
+    with pytest.raises(InvalidRequestError, match="expected the number 1, 2, 3, 4 or 5"):
+        save_plan(None, text.replace('"podstripePlan":1', '"podstripePlan":6'))
 
 
 @pytest.mark.parametrize(

@@ -108,9 +108,12 @@ def test_a_snapshot_from_the_bad_broker_does_not_excuse_its_loss():
 
 
 @pytest.mark.parametrize("target", [[2, 1, 3], [4, 2, 3]])
-def test_a_future_leader_with_a_shorter_default_retention_is_a_warning(target):
+def test_a_future_leader_with_a_shorter_default_retention_is_rejected(target):
     hours = {target[0]: 24}
-    assert codes(first_step(target, hours=hours))["RETENTION_SHORTER"] == "warning"
+    step = first_step(target, hours=hours)
+    assert (step.status, codes(step)["RETENTION_SHORTER"]) == ("rejected", "error")
+    for accepted, status in [("records", "confirm"), ("records:t", "confirm"), ("records:other", "rejected")]:
+        assert first_step(target, hours=hours, accept_changes=[accepted], unthrottled=True).status == status
     assert "RETENTION_SHORTER" not in codes(first_step(target, hours=hours, configs={"retention.ms": 48 * HOUR}))
     assert "RETENTION_SHORTER" not in codes(first_step(target, hours={1: 24}))
 
@@ -118,11 +121,11 @@ def test_a_future_leader_with_a_shorter_default_retention_is_a_warning(target):
 @pytest.mark.parametrize("target", [[2, 1, 3], [4, 2, 3]])
 def test_a_retention_that_cannot_be_compared_is_a_warning(target):
     for unreadable in (1, target[0]):
-        step = first_step(target, hours={unreadable: None})
+        step = first_step(target, hours={unreadable: None}, unthrottled=True)
         (finding,) = (it for it in step.findings if it.code == "PARTIAL_VIEW")
         assert (step.status, finding.severity, list(finding.brokers)) == ("confirm", "warning", target[:1])
         assert "its retention was not checked" in finding.message
-    assert "PARTIAL_VIEW" not in codes(first_step(target, hours={3: None}))
+    assert "PARTIAL_VIEW" not in codes(first_step(target, hours={3: None}, unthrottled=True))
 
 
 def test_an_empty_search_in_a_topic_that_streams_purges_is_no_loss():

@@ -8,7 +8,7 @@ from sized_clusters import cluster_of, stock
 from test_balance import GB, brokers_in, snapshot
 from test_cli import podstripe
 
-from podstripe import Canary, Exemptions, PlacementError, Topic, convert, load
+from podstripe import Canary, Exemptions, InvalidRequestError, PlacementError, Topic, convert, load
 
 BROKERS = brokers_in("abcd")
 
@@ -237,11 +237,13 @@ def test_a_recommendation_names_an_exemption_that_matches_no_topic():
         assert ("UNKNOWN_EXEMPTION" in best.findings) != is_known
 
 
-def test_a_rollback_from_the_cluster_after_the_plan_says_that_it_undoes_nothing():
+def test_a_rollback_from_the_cluster_after_the_plan_needs_the_starting_state():
     cluster = cluster_of("abcabc", stock("abcabc", [12]))
     plan = cluster.drain(1)
-    assert "undoes nothing" in str(cluster.after(plan).rollback(plan))
-    assert "undoes nothing" not in str(cluster.rollback(plan))
+    for given in (plan, plan.plan, plan.plan.to_json(), cluster.save_plan(plan)):
+        assert cluster.after(plan).rollback(given).plan.partitions == plan.rollback.partitions
+    with pytest.raises(InvalidRequestError, match="already"):
+        cluster.after(plan).rollback(plan.to_reassignment_json())
 
 
 def test_a_saved_result_starts_from_what_its_planner_saw():
@@ -251,8 +253,9 @@ def test_a_saved_result_starts_from_what_its_planner_saw():
     second = drained.drain(4)
     assert drained.save_plan(first) == cluster.save_plan(first)
     assert cluster.save_plan(second) == drained.save_plan(second)
-    # A bare plan has no starting state, so the cluster supplies it.
-    assert cluster.save_plan(second.plan) != drained.save_plan(second.plan)
+    assert cluster.save_plan(second.plan) == drained.save_plan(second)
+    # A plan in Kafka's format has no starting state, so the cluster supplies it.
+    assert cluster.save_plan(second.to_reassignment_json()) != drained.save_plan(second.to_reassignment_json())
 
 
 def test_a_result_whose_plan_is_replaced_by_its_rollback_starts_from_the_cluster():

@@ -37,7 +37,7 @@ def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service(job,
     drain = cluster.drain([3, 4])
     drained = cluster.after(drain)
     plan, left = (drain.rollback, []) if job == "rollback" else (drained.fill([3]).plan, [4])
-    plan = drained.save_plan(plan) if is_saved else plan
+    plan = drained.save_plan(plan.to_reassignment_json()) if is_saved else plan.to_reassignment_json()
     if is_saved:
         assert json.loads(plan)["podstripePlan"] == 1
     step = first_step(drained, plan)

@@ -145,7 +145,7 @@ def test_a_rule_in_the_broker_configs_is_kept_like_a_published_one():
 
 def test_a_run_is_not_resumed_against_a_rule_that_was_published_since():
     before = snapshot(ruleProblem=None)
-    journal = apply_step(before, 0, plan=plan(orders={0: [1, 4]}), first=True).journal
+    journal = apply_step(before, 0, plan=plan(orders={0: [1, 4]}), first=True, unthrottled=True).journal
     step = apply_step(snapshot(), 1, journal=journal, first=True)
     assert (step.status, codes(step.findings), step.actions) == ("rejected", ["ISOLATION_BROKEN"], ())
     assert apply_step(snapshot(), 1, journal=journal, first=True, allow_isolation_violations=True).actions
@@ -160,7 +160,7 @@ def test_only_a_goal_retires_a_broker():
     replacement = load(snapshot()).drain([4], to=[6])
     assert marks(replacement) == {"drained/4": True, "drained/6": False}
     # Without its goal, the plan retires no broker. It still copies only to the retiring one.
-    assert marks(replacement.plan) == {"drained/6": False}
+    assert marks(replacement.to_reassignment_json()) == {"drained/6": False}
 
 
 def test_the_rule_topic_stays_out_of_the_pod_and_moves_in_a_drain():

@@ -280,7 +280,7 @@ def test_a_broker_that_cannot_be_filled_stays_retiring(state):
 def test_a_plan_without_moves_says_what_it_records():
     cluster = load(snapshot_of(brokers_in("abca"), RULE_TOPIC))
     step = apply_step(cluster.to_json(), 0, plan=cluster.drain([1]), first=True)
-    assert step.message == "record in topic __podstripe_rule that broker 1 is retiring; no partition has to change"
+    assert step.message == "no partition has to change; record in topic __podstripe_rule that broker 1 is retiring"
 
 
 @pytest.mark.parametrize("topics", [{}, {"t": [(row, GB) for row in ROWS]}])

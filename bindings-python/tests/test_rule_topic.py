@@ -82,10 +82,12 @@ def managed_cluster(protected, created):
         created.extend([] if validate_only or code else [configs])
         return {"topics": [{"name": TOPIC, "error_code": code, "error_message": "protected"}]}
 
-    return SimpleNamespace(ask=lambda job, permission: job(SimpleNamespace(create_topics=create_topics)))
+    admin = SimpleNamespace(create_topics=create_topics)
+    return SimpleNamespace(admin=admin, timeout=1, ask=lambda job, permission: job(admin))
 
 
-def test_a_protected_config_is_left_out_unless_the_rule_depends_on_it():
+def test_a_protected_config_is_left_out_unless_the_rule_depends_on_it(monkeypatch):
+    monkeypatch.setattr(RuleTopic, "require_access", lambda _: None)
     step, created, warnings = first_step({"orders": [[1, 2, 3]]}), [], []
     preparation = Preparation(managed_cluster({"min.insync.replicas"}, created), step, warnings.append)
     preparation.check()

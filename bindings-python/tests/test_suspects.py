@@ -21,7 +21,7 @@ def extended(log, records):
 
 
 def demotions(**fields):
-    return json.dumps(DEPLOYMENT | {"suspects": [], "cleared": [], "replaced": []} | fields)
+    return json.dumps(DEPLOYMENT | {"suspects": [], "cleared": [], "replaced": [], "is_restricted": False} | fields)
 
 
 def released(log, **fields):
@@ -102,7 +102,7 @@ def test_audit_says_how_many_partitions_the_suspects_still_lead():
 )
 def test_a_plan_changes_only_the_operators_mark(plan, demoted):
     cluster = load(stock(), SUSPECTED)
-    step = apply_step(cluster.to_json(), 0, plan=plan(cluster), first=True)
+    step = apply_step(cluster.to_json(), 0, plan=plan(cluster), first=True, allow_suspect_leaders=True)
     assert states(extended(SUSPECTED, step.records)) == ((1,), demoted, (1, 2, 3))
 
 

@@ -282,7 +282,7 @@ def test_a_size_limit_or_a_purge_explains_a_small_replica():
 
 def test_apply_elects_a_new_replica_that_had_nothing_to_copy():
     before = snapshot(brokers_in("abca"), {"t": [([3, 1], 10 * GB)]})
-    step = apply_step(before, 1, journal=apply_step(before, 0, plan=reorder([2, 1]), first=True).journal)
+    step = apply_step(before, 1, journal=apply_step(before, 0, plan=reorder([2, 1]), unthrottled=True).journal)
     assert [it.kind for it in apply_step(with_empty_replica([2, 1]), 60, journal=step.journal).actions] == ["elect"]
 
 

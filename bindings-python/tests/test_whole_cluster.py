@@ -131,6 +131,7 @@ COPIES = {
     "decoded": lambda it: load(json.loads(it.to_json())),
 }
 ARGUMENTS = {
+    "can_restart": {"broker": 1},
     "place": {"topics": NEW, "seed": 1},
     "explain": {"topics": NEW, "seed": 1},
     "add_partitions": {"topic": "orders", "partitions": 3, "seed": 1},

@@ -10,15 +10,19 @@ const packages = process.env.PACKAGES
 export const read = (path) => readFileSync(new URL(path, root), "utf8");
 export const packageFile = (path) => new URL(path, packages);
 
-export const data = (engine, ...types) => ({
-  engine,
-  table: JSON.parse(read("tests/bad-input/table.json")),
-  answers: read("tests/answers/table.jsonl")
-    .trimEnd()
-    .split("\n")
-    .map((line) => JSON.parse(line)),
-  types: ["bindings-wasm/index.d.ts", ...types].map(read).join("\n"),
-});
+/** The calls that the package's WebAssembly leaves out. */
+export const ONLY_NATIVE = ["deployStep", "probeStep", "probeVerdict"];
+
+export function data(engine, ...types) {
+  const isOffered = ({ call }) => engine === "native" || !ONLY_NATIVE.includes(call);
+  const answers = read("tests/answers/table.jsonl").trimEnd().split("\n");
+  return {
+    engine,
+    table: JSON.parse(read("tests/bad-input/table.json")).filter(isOffered),
+    answers: answers.map((line) => JSON.parse(line)).filter(isOffered),
+    types: ["bindings-wasm/index.d.ts", ...types].map(read).join("\n"),
+  };
+}
 
 /** The same for `podstripe/place`, which cannot balance. */
 export function placerData() {

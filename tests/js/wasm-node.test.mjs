@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 
 import { contract } from "./contract/all.mjs";
 import { kip } from "./contract/requests.mjs";
-import { data, packageFile, throwing } from "./data.mjs";
+import { ONLY_NATIVE, data, packageFile, throwing } from "./data.mjs";
 
 const entry = packageFile("podstripe/node.js");
 const api = await import(entry);
@@ -52,4 +52,9 @@ test("without crypto a seed must be given", () => {
   } finally {
     Object.defineProperty(globalThis, "crypto", own);
   }
+});
+
+test("the calls that it leaves out say where to find them", () => {
+  for (const name of ONLY_NATIVE)
+    assert.throws(() => api[name]({}), { name: "PlacementError", message: /podstripe-node/ });
 });

@@ -34,7 +34,7 @@ class Shell:
         command.chmod(0o755)
 
     def __call__(self, command: str, **options: Any) -> str:
-        self.has_throttled |= "--throttle" in command
+        self.has_throttled |= any(it in command for it in ("--throttle", "podstripe apply", "podstripe enforce"))
         return self.cluster.run(command, folder=self.folder, **options)
 
     def serve_restarts(self, new_build: Callable[[int], dict[str, str]] = lambda _: {}) -> list[int]:
@@ -81,8 +81,9 @@ class Shell:
         self(f"kafka-topics.sh --create --topic {topic} {options} --bootstrap-server $KAFKA")
 
     def replica_lists(self) -> dict[tuple[str, int], list[int]]:
-        """The replicas of every partition, in their order."""
-        topics = parse(self("kafka-topics.sh --describe --bootstrap-server $KAFKA")).topics or ()
+        """The replicas of every partition, in their order, without the rule topic, which any run may create."""
+        listed = parse(self("kafka-topics.sh --describe --bootstrap-server $KAFKA")).topics or ()
+        topics = [it for it in listed if it.name != "__podstripe_rule"]
         return {(it.name, row.partition): list(row.replicas) for it in topics for row in it.partitions}
 
     def delete(self, topics: list[str]) -> None:

@@ -5,7 +5,7 @@ import signal
 import pytest
 from builds import BUILDS, QUICK, Build
 from cluster import until
-from leader_canary import canary_of, create_orders, deploy_to_leader_canary, is_stopped_at_the_canary, leaders
+from leader_canary import ORDERS, canary_of, create_orders, deploy_to_leader_canary, is_stopped_at_the_canary, leaders
 from records import Writer
 
 GOOD = Build("good", "")
@@ -19,6 +19,32 @@ def is_soaking(steps):
 def test_a_build_that_rejects_writes_hurts_only_the_chosen_partitions(shell):
     _, chosen, failed = is_stopped_at_the_canary(shell, BUILDS["rejects-writes"], "MESSAGE_SIZE_TOO_LARGE", QUICK)
     assert failed == chosen
+
+
+def test_with_the_defaults_other_runs_see_a_deployment_and_its_suspect(shell):
+    create_orders(shell)
+    at, answers, restarted = "--bootstrap-server $KAFKA", {}, []
+    command = f"podstripe deploy {at} --leader-canary --exec 'deploy-broker {{broker}} new' --yes"
+
+    def serve():
+        if not answers and list(shell.folder.glob("restart.*")):
+            answers["second"] = shell(f"mkdir other && cd other && {command} 2>&1", status=2)
+            answers["restart"] = shell(f"podstripe can-restart 6 {at}", status=1)
+        restarted.extend(shell.serve_restarts(lambda _: BUILDS["rejects-writes"].settings))
+
+    with Writer(shell.cluster.bootstrap, ORDERS, {"message.timeout.ms": 5_000}):
+        log = shell(command, status=1, meanwhile=serve)
+    (broker,) = restarted
+    audit = shell.json(f"podstripe audit {at}", status=1)
+    print(log, *answers.values(), shell(f"podstripe audit {at}", status=1), sep="\n")
+    assert "create topic __podstripe_rule" in " ".join(log.split())
+    assert "the lease is held by" in answers["second"] and not list(shell.folder.glob("other/restart.*"))
+    assert "a deployment is unfinished" in answers["restart"]
+    assert [it["brokers"] for it in audit["findings"] if it["code"] == "SUSPECT_BROKER"] == [[broker]]
+
+    shell(f"podstripe deploy {at} --cancel --undo 'deploy-broker {{broker}}'", meanwhile=shell.serve_restarts)
+    assert "SUSPECT_BROKER" not in shell(f"podstripe audit {at} --fail-on never")
+    shell(f"podstripe can-restart 6 {at} --wait 1m")
 
 
 def test_new_topics_and_other_peoples_moves_do_not_let_the_broker_lead(shell):

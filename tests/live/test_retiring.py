@@ -1,11 +1,14 @@
-"""Brokers that are retired in turn stay empty, whether podstripe's topic or only a setting records them."""
+"""Brokers that are retired in turn stay empty, and a drain finishes under writes."""
 
 import json
 import re
+import shlex
 
 import pytest
+from application import running
 from cluster import until
 from enforcing import topics
+from records import Writer, count, write
 
 AT = "--bootstrap-server $KAFKA"
 # The test machine's own disk may be nearly full.
@@ -32,23 +35,15 @@ def shell(shell):
         apply(shell, "internal.json")
 
 
-@pytest.mark.parametrize("record", [pytest.param("topic", marks=pytest.mark.landing), "setting"])
-def test_two_brokers_that_are_retired_in_turn_stay_empty(shell, record):
+@pytest.mark.landing
+def test_two_brokers_that_are_retired_in_turn_stay_empty(shell):
     retiring = []
     for broker in (1, 5):
         shell(f"podstripe drain {LIMITS} --broker-list {broker} --save drain-{broker}.json")
         retiring.append(broker)
         advice = {it["code"]: it["message"] for it in apply(shell, f"drain-{broker}.json")["findings"]}
         assert f"--entity-name {broker} " in advice["BROKER_NOT_CORDONED"]
-        if record == "setting":
-            (shell.folder / "podstripe.toml").write_text(
-                re.search(r"retiring = \[.*\]", advice["GOAL_NOT_RECORDED"])[0]
-            )
-        elif broker == 1:
-            command = re.search(r"podstripe publish --retiring \d", advice["GOAL_NOT_RECORDED"])[0]
-            shell(f"{command} {AT} --yes")
-        else:
-            assert "GOAL_NOT_RECORDED" not in advice
+        assert "GOAL_NOT_RECORDED" not in advice
         until("the brokers are empty", lambda: hosts(shell).isdisjoint(retiring))
 
     findings = shell.json(f"podstripe audit {AT} --fail-on never")["findings"]
@@ -61,9 +56,51 @@ def test_two_brokers_that_are_retired_in_turn_stay_empty(shell, record):
     assert hosts(shell) == {2, 3, 4, 6}
 
     shell(f"podstripe fill {LIMITS} --broker-list 1 --save fill.json")
-    advice = [it["message"] for it in apply(shell, "fill.json")["findings"] if it["code"] == "GOAL_NOT_RECORDED"]
-    assert advice == ["remove broker 1 from the settings retiring and demoted"] * (record == "setting")
+    assert "GOAL_NOT_RECORDED" not in json.dumps(apply(shell, "fill.json"))
     until("broker 1 has replicas", lambda: 1 in hosts(shell))
+
+
+DEFAULT = 300_000
+SCALED_DOWN = f"""
+import functools, runpy, podstripe.kafka as kafka
+kafka.apply = functools.partial(kafka.apply, default_throttle={DEFAULT})
+runpy.run_module("podstripe", run_name="__main__")
+"""
+"""The command, with a default throttle that the test's producer can exceed."""
+
+
+def test_a_drain_outruns_its_writes_and_fails_if_the_broker_has_got_a_new_topic(shell):
+    bootstrap, rates = shell.cluster.bootstrap, []
+    shell(f"kafka-topics.sh --create --topic busy --replica-assignment 2:1:3 {AT}")
+    write(bootstrap, "busy", 1, 12_000)
+    writer = Writer(bootstrap, [("busy", 0)])
+
+    def write_on(ended):
+        # 300 kB/s for each of three followers.
+        while not ended.wait(0.1):
+            writer.once(30)
+
+    def watch():
+        configs = shell(f"kafka-configs.sh --describe --entity-type brokers --entity-name 2 {AT}")
+        for rate in re.findall(r" leader.replication.throttled.rate=(\d+) ", configs)[:1]:
+            if not rates:
+                shell(f"kafka-topics.sh --create --topic late --replica-assignment 3 {AT}")
+            rates.append(int(rate))
+
+    shell(f"podstripe drain {LIMITS} --broker-list 3 --save drain.json")
+    with running(write_on):
+        log = shell(f"python -c {shlex.quote(SCALED_DOWN)} apply drain.json {AT} --yes 2>&1", status=1, meanwhile=watch)
+    print(log, sorted(set(rates)))
+    writer.flush()
+    assert rates[0] == DEFAULT and max(rates) > 3 * DEFAULT and "raised the throttle of" in log
+    assert "stopped: " in log and "DRAIN_INCOMPLETE" in log
+    assert [key for key, replicas in shell.replica_lists().items() if 3 in replicas] == [("late", 0)]
+    assert not writer.failures and count(bootstrap, "busy", 1)["busy", 0] == 12_000 + writer.written["busy", 0]
+    assert "throttled" not in shell(f"kafka-configs.sh --describe --entity-type brokers {AT}")
+
+    shell(f"podstripe drain {LIMITS} --broker-list 3 --save drain.json --fail-on error")
+    shell(f"podstripe apply drain.json {LIMITS} --yes --allow-blocked-writes")
+    until("broker 3 is empty", lambda: 3 not in hosts(shell))
 
 
 @pytest.mark.slow

@@ -24,6 +24,7 @@ CALLS = {
     "preflight": (None, {}, ["preflight"]),
     "blastRadius": (None, {"pod": "canary"}, ["blast-radius", "--pod", "canary"]),
     "rollout": (None, {}, ["rollout"]),
+    "canRestart": ("broker", {"broker": 2}, ["can-restart", "2"]),
     "compare": ("choices", {"choices": [{"interval": 2}, {"interval": 6}], "pod": "canary"}, None),
     "recommend": (None, {"maxExposurePercent": 30, "interval": 4}, ["recommend", "--max-exposure", "30"]),
     "findStrays": (None, {}, ["strays"]),

@@ -36,6 +36,7 @@ __all__ = [
     "Rows",
     "TopicPlacement",
     "call",
+    "is_unfinished",
     "parse_settings",
     "parse_size",
     "place",

@@ -59,6 +59,7 @@ fn each_row_has_its_name_and_every_case_call_and_file_has_rows() {
         "recommend",
         "blastRadius",
         "rollout",
+        "canRestart",
         "explain",
         "impact",
         "findStrays",

@@ -51,6 +51,7 @@ fn arguments(call: &str, request: &Value) -> Vec<value::Value> {
         | "recommend"
         | "blastRadius"
         | "rollout"
+        | "canRestart"
         | "isolate"
         | "drain"
         | "fill"

@@ -30,9 +30,12 @@ fn kafka_refuses_a_plan_that_names_a_cordoned_broker() {
         let found = Feasibility::new(&partition(&[1, 2], &[1, 2]), target, KafkaVersion::new(4, 4), status);
         let kinds: Vec<BlockKind> = found.blocks.iter().map(|block| block.kind).collect();
         assert_eq!((found.finishes(), found.changes, kinds), (false, false, vec![BlockKind::Cordoned]));
-        // In 4.3, the broker may keep a replica.
-        assert!(Feasibility::new(&partition(&[1, 2], &[1, 2]), target, NEW, status).finishes());
-        assert!(!Feasibility::new(&partition(&[2, 3], &[2, 3]), target, NEW, status).finishes());
+        // Only in 4.3.0 and 4.3.1 may the broker keep a replica (KAFKA-20832).
+        for (release, may_keep) in [("4.3.0", true), ("4.3.1", true), ("4.3.2", false), ("4.3", false)] {
+            let version = KafkaVersion::parse(release).unwrap();
+            let finishes = |now| Feasibility::new(&partition(now, now), target, version, status).finishes();
+            assert_eq!((finishes(&[1, 2]), finishes(&[2, 3])), (may_keep, false), "{release}");
+        }
     }
     // What is in flight goes on.
     let mut moving = partition(&[1, 2, 3], &[1, 2]);

@@ -50,8 +50,11 @@ fn the_canary_pod_goes_first_podless_brokers_and_the_controller_last() {
         (None, vec![5], true),
     ];
     assert_eq!(steps(&request), all);
+    request.options.controller = Some(1);
+    assert_eq!(steps(&request).last(), Some(&of("stable", 1, true)));
+    // The soak needs the whole canary pod.
     request.options.controller = Some(3);
-    assert_eq!(steps(&request).last(), Some(&of("canary", 3, true)));
+    assert_eq!(steps(&request)[..2], [of("canary", 4, false), of("canary", 3, true)]);
     request.options.pods = Some(vec!["stable".into()]);
     assert_eq!(steps(&request)[0], of("stable", 1, false));
 }
@@ -76,7 +79,9 @@ fn the_last_replica_in_sync_waits_though_nobody_can_write() {
     let mut order_of = |isr: &[i32]| {
         current.topics[0].partitions[0].isr = Some(isr.to_vec());
         let request = RolloutRequest::new(cluster((1..=3).map(Broker::new).collect()), current.clone());
-        let order = rollout(&request.with_min_insync_replicas(3)).unwrap();
+        let options =
+            RolloutOptions { min_isr: Some(3), rule: GroupRule::Exact, ..RolloutOptions::default() };
+        let order = rollout(&request.with_options(options)).unwrap();
         let waiting: Vec<i32> = order.waiting.iter().map(|row| row.broker).collect();
         (waiting, order.steps.into_iter().map(|step| step.brokers).collect::<Vec<_>>())
     };
@@ -93,11 +98,12 @@ fn a_limit_and_a_margin_make_more_steps() {
         let request = RolloutRequest::new(cluster.clone(), current.clone()).with_options(options);
         rollout(&request).unwrap().steps.len()
     };
-    let options = RolloutOptions { min_isr: Some(2), ..RolloutOptions::default() };
+    let default = RolloutOptions { min_isr: Some(2), ..RolloutOptions::default() };
+    assert_eq!(count(default.clone()), 4);
+    let options = RolloutOptions { rule: GroupRule::Exact, ..default };
     assert_eq!(count(options.clone()), 2);
     assert_eq!(count(RolloutOptions { margin: 1, ..options.clone() }), 4);
-    assert_eq!(count(RolloutOptions { at_once: Some(3), ..options.clone() }), 3);
-    assert_eq!(count(RolloutOptions { rule: GroupRule::Strict, ..options }), 4);
+    assert_eq!(count(RolloutOptions { at_once: Some(3), ..options }), 3);
 }
 
 type Drawn = (Vec<i32>, u8);

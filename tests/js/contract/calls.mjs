@@ -6,6 +6,7 @@ export const REPORTS = [
   "recommend",
   "blastRadius",
   "rollout",
+  "canRestart",
   "isolate",
   "drain",
   "fill",

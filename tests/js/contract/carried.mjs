@@ -19,6 +19,7 @@ const ARGUMENTS = {
   drain: [{}, { brokerIds: [2] }],
   fill: [{}, { brokerIds: [2] }],
   changeReplicationFactor: [{ replicationFactor: 3 }],
+  canRestart: [{ broker: 1 }],
   compare: [{ choices: [{ interval: 2 }] }],
   ...Object.fromEntries(
     ["validate", "impact", "batches", "rollback", "savePlan", "elect"].map((it) => [it, [{ plan }]]),

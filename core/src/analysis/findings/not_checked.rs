@@ -110,6 +110,9 @@ impl NotChecked {
     /// The same where Kafka cannot be asked.
     pub(crate) const VALIDATION: Self =
         Self { needs: "Kafka 3.3 or later, or ZooKeeper mode", ..Self::POLICIES };
+    /// Whether a run can restore the throttles that it replaces.
+    pub(crate) const THROTTLES: Self =
+        Self { what: "the brokers' throttles", needs: "a snapshot with the brokers' configs" };
     /// How many bytes are copied.
     pub(crate) const CAPACITY: Self =
         Self { what: "disk capacity", needs: "a new snapshot or live cluster of Kafka 3.3 or later" };

@@ -6,7 +6,7 @@ use super::{
     adopt::adopt,
     create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
-    goal::{with_follow_up, with_records},
+    goal::{with_follow_up, with_records, writes_records},
     handovers,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
     leftovers::leftovers,
@@ -153,7 +153,11 @@ fn validate(
         let skips_validation = !new.is_empty() && known.ignores_validate_only();
         review.not_checked.retain(|check| *check != NotChecked::POLICIES);
         review.not_checked.extend(skips_validation.then_some(NotChecked::VALIDATION));
-        review.findings.extend(unreadable_facts(&run, observed, &moved));
+        // Only a driver can read the brokers' configs. Any other caller previews the plan, perhaps on a saved snapshot.
+        let is_preview =
+            run.raises_throttle && request.inspections.is_none() && observed.throttles.is_empty();
+        review.not_checked.extend(is_preview.then_some(NotChecked::THROTTLES));
+        review.findings.extend(unreadable_facts(observed, &moved, run.throttle.is_some() && !is_preview));
         review.findings.append(&mut findings);
         let step = if review.findings.iter().any(|finding| finding.severity == Severity::Error) {
             ApplyStep::rejected(review.findings, Some(judge))
@@ -197,8 +201,11 @@ pub(super) fn new_run(
         .filter_map(|it| topic_run(it, plan))
         .collect();
     let adopted = topics.iter_mut().map(|topic| adopt(topic, observed)).sum();
-    let chosen = request.throttle.or(plan.throttle.filter(|_| !request.unthrottled));
-    let raises_throttle = chosen.is_none() && !request.unthrottled;
+    // A cancellation starts no copy, and must not depend on the permission to set a throttle.
+    let needs_throttle =
+        !request.unthrottled && !request.cancel && topics.iter().flat_map(|it| &it.moves).any(Move::copies);
+    let chosen = request.throttle.or(plan.throttle.filter(|_| needs_throttle));
+    let raises_throttle = chosen.is_none() && needs_throttle;
     let mut run = Run {
         podstripe_apply: 0,
         cluster_id: observed.snapshot.cluster_id.clone(),
@@ -246,7 +253,7 @@ fn without_moves(
     }
     let question = ApplyStep::new(StepStatus::Confirm, "no partition has to change");
     let question = with_records(question, request, observed, ruled, run.clone())?;
-    if !question.records.is_empty() {
+    if writes_records(&question, observed) {
         return Ok(question);
     }
     Ok(if !run.rates.is_empty() {
@@ -348,7 +355,7 @@ fn topic_run(targets: &[Target], plan: &SavedPlan) -> Option<TopicRun> {
 }
 
 /// Returns the facts that a run needs and cannot read.
-fn unreadable_facts(run: &Run, observed: &Observed<'_>, moved: &[&Target]) -> Vec<Finding> {
+fn unreadable_facts(observed: &Observed<'_>, moved: &[&Target], needs_rates: bool) -> Vec<Finding> {
     let (mut findings, mut copying) = (Vec::new(), Vec::new());
     for target in moved {
         let Some(topic) = observed.topics.get(target.topic.as_str()) else { continue };
@@ -363,7 +370,7 @@ fn unreadable_facts(run: &Run, observed: &Observed<'_>, moved: &[&Target]) -> Ve
         }
     }
     let hidden = unreadable(observed, copying.iter());
-    if run.throttle.is_some() && !hidden.is_empty() {
+    if needs_rates && !hidden.is_empty() {
         let message = format!(
             "cannot read the throttles of {}, so they could not be restored; check that the brokers respond, and \
              grant the DescribeConfigs permission on the cluster. Or set unthrottled to copy at full speed",

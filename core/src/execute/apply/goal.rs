@@ -38,17 +38,21 @@ pub(super) fn with_records(
     }
     let none = Published::default();
     let published = observed.snapshot.settings.published.as_ref();
-    let published = published.filter(|_| observed.topics.contains_key(RULE_TOPIC));
     if let Some(published) = published.or(step.rule_topic.as_ref().map(|_| &none)) {
         step.records = mark_records(published, &published.marks().after(goal));
     }
     if let Some(setup) = &step.rule_topic {
         step.message =
             format!("{}; {}, and record there that {}", step.message, setup.describe(), goal.marks_text());
-    } else if !step.records.is_empty() {
+    } else if writes_records(&step, observed) {
         step.message = format!("{}; record in topic {RULE_TOPIC} that {}", step.message, goal.marks_text());
     }
     Ok(ApplyStep { journal: Some(ApplyJournal(run)), ..step })
+}
+
+/// Returns whether a question has records and a topic for them. A rule in the brokers' configs needs no topic.
+pub(super) fn writes_records(step: &ApplyStep, observed: &Observed<'_>) -> bool {
+    !step.records.is_empty() && (step.rule_topic.is_some() || observed.topics.contains_key(RULE_TOPIC))
 }
 
 /// Adds what a finished run has left to do. A drain that has left a replica fails, unless it was meant to be partial.

@@ -228,6 +228,11 @@ impl Run {
 }
 
 impl Move {
+    /// Returns whether it gives an existing partition a new replica.
+    pub(super) fn copies(&self) -> bool {
+        !self.from.is_empty() && self.to.iter().any(|id| !self.from.contains(id))
+    }
+
     pub(super) const fn has_failed(&self) -> bool {
         self.failures >= MAX_FAILURES
     }

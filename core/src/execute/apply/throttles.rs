@@ -204,8 +204,7 @@ impl Throttled {
     pub(super) fn of(moves: &mut [Tracked<'_, '_>], run: &Run, observed: &Observed<'_>, time: u64) -> Self {
         let (mut throttled, mut own) = (Self::default(), BTreeSet::new());
         for Tracked { name, entry, .. } in moves.iter().filter(|it| it.position == Position::Running) {
-            let copies = !entry.from.is_empty() && !missing(&entry.to, &entry.from).is_empty();
-            if (run.throttle.is_some() || entry.keeps_throttle) && copies {
+            if (run.throttle.is_some() || entry.keeps_throttle) && entry.copies() {
                 throttled.brokers.extend(entry.from.iter().chain(&entry.to));
                 throttled.partitions.insert((String::from(*name), entry.partition));
             }

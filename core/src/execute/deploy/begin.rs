@@ -64,8 +64,11 @@ pub(super) fn begin(
             // A leader canary needs only the rule's interval and exemptions, and not its pod.
             ignored_rules(judge, &mut findings);
             if let Some(finding) = not_isolated(request, observed, judge)? {
-                findings.retain(|it| it.code != FindingCode::IsolationBroken);
-                findings.push(finding);
+                // The rollout's finding has the exact exposure.
+                match findings.iter_mut().find(|it| it.code == FindingCode::IsolationBroken) {
+                    Some(reported) => reported.severity = finding.severity,
+                    None => findings.push(finding),
+                }
             }
             findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
         }

@@ -182,9 +182,10 @@ fn without_min_isr_a_partition_loses_one_replica_at_a_time() {
     let mut cluster = Cluster::new(&mut Dice::new(1), 3, 0);
     cluster.add(&mut Dice::new(1), "t", 3, 3).min_isr = 1;
     let mut snapshot = cluster.snapshot();
-    assert_eq!(items(&call("rollout", &snapshot, &json!({}))["steps"]).len(), 2);
+    let exact = json!({"rule": "exact"});
+    assert_eq!(items(&call("rollout", &snapshot, &exact)["steps"]).len(), 2);
     Fact::MinIsr.hide(&mut snapshot, 1);
-    let order = call("rollout", &snapshot, &json!({}));
+    let order = call("rollout", &snapshot, &exact);
     assert_eq!(items(&order["steps"]).len(), 3);
     assert!(warning(&order, "MIN_ISR_UNKNOWN").unwrap().starts_with("min.insync.replicas of t is unknown"));
 }

@@ -99,6 +99,7 @@ fn a_lagging_broker_is_a_bystander_unless_it_only_lags_behind_the_new_build() {
 
     let mut deployer = Deployer::new();
     deployer.kafka = deployer.kafka.with("t", &[&[4, 1, 2], &[5, 6, 4], &[6, 4, 5]], 10);
+    deployer.request.allow_uncontained = true;
     deployer.reach_soak();
     deployer.distort = |it| lag(it, 0, 1);
     assert_eq!(deployer.finish().message, "the soak failed: 1 partition is under-replicated, up from 0");

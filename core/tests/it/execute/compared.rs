@@ -258,7 +258,8 @@ fn after_a_shorter_retention_an_undo_elects_no_cut_replica_of_a_topic_without_a_
 #[test]
 fn a_restart_waits_for_a_reassignment_in_which_kafka_would_elect_the_broker() {
     let mut deployer = changing(&[]);
-    deployer.distort = reassigning;
+    // The move leaves the pod.
+    (deployer.distort, deployer.request.allow_uncontained) = (reassigning, true);
     let step = deployer.finish();
     assert!(step.message.contains("t-3 is being reassigned, so broker 4 could not"), "{}", step.message);
     assert_eq!(deployer.ran, []);

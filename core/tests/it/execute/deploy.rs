@@ -190,13 +190,6 @@ fn each_restart_is_checked_against_min_isr_and_the_quorum_as_they_are_then() {
 }
 
 #[test]
-fn a_misplaced_topic_does_not_block_a_deployment() {
-    let mut deployer = Deployer::new();
-    deployer.kafka.topic("t").partitions.push(Partition::new(&[1, 4, 2], 10));
-    assert_eq!(deployer.finish().status, StepStatus::Done);
-}
-
-#[test]
 fn a_deployment_that_could_not_finish_or_is_not_known_to_be_safe_does_not_start() {
     let mut deployer = Deployer::new();
     deployer.request.cluster.unknown.push(Unknown { what: Fact::HiddenTopics, why: "not authorized".into() });

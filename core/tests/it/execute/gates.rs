@@ -23,19 +23,21 @@ fn codes(findings: &[Finding], severity: Severity) -> Vec<&str> {
 #[test]
 fn a_deployment_that_contains_nothing_needs_consent() {
     type Change = fn(&mut Deployer);
-    let cases: [(Change, &str); 4] = [
-        (|it| it.kafka.voters = vec![1, 4, 5], "QUORUM_IN_POD"),
-        (|it| it.kafka.topic("t").partitions.truncate(3), "NO_ISOLATED_PARTITION"),
-        (|it| it.request.rules = Some(ruled(it, 10)), "NO_ISOLATED_PARTITION"),
-        (|it| (it.request.pod_order, it.request.soak_seconds) = (vec![], None), "CANARY_NOT_DEPLOYED"),
+    let cases: [(Change, &[&str]); 5] = [
+        (|it| it.kafka.voters = vec![1, 4, 5], &["QUORUM_IN_POD"]),
+        (|it| it.kafka.topic("t").partitions.truncate(3), &["NO_ISOLATED_PARTITION"]),
+        (|it| it.kafka.topic("t").partitions.push(Partition::new(&[1, 4, 2], 10)), &["ISOLATION_BROKEN"]),
+        (|it| it.request.rules = Some(ruled(it, 10)), &["ISOLATION_BROKEN", "NO_ISOLATED_PARTITION"]),
+        (|it| (it.request.pod_order, it.request.soak_seconds) = (vec![], None), &["CANARY_NOT_DEPLOYED"]),
     ];
-    for (change, code) in cases {
+    for (change, expected) in cases {
         let mut deployer = Deployer::new();
         change(&mut deployer);
         let step = deployer.finish();
-        assert_eq!((codes(&step.findings, Severity::Error), deployer.ran.len()), (vec![code], 0));
+        assert_eq!((codes(&step.findings, Severity::Error), deployer.ran.len()), (expected.to_vec(), 0));
         deployer.request.allow_uncontained = true;
-        assert!(codes(&deployer.until(|_| true).findings, Severity::Warning).contains(&code));
+        let step = deployer.until(|_| true);
+        assert!(expected.iter().all(|code| codes(&step.findings, Severity::Warning).contains(code)));
         assert_eq!(deployer.finish().status, StepStatus::Done);
     }
     let mut deployer = Deployer::new();
@@ -69,7 +71,7 @@ fn broken_isolation_is_reported_with_the_real_exposure_and_can_be_a_gate() {
     for (limit, errors) in [(None, &[][..]), (Some(50), &[]), (Some(49), &["EXPOSURE_TOO_HIGH"])] {
         let mut request = RolloutRequest::new(ruled(&deployer, 4), deployer.kafka.snapshot().topics.unwrap());
         (request.max_exposure_percent, deployer.request.max_exposure_percent) = (limit, limit);
-        deployer.journal = None;
+        (deployer.journal, deployer.request.allow_uncontained) = (None, true);
         for findings in [rollout(&request).unwrap().findings, deployer.until(|_| true).findings] {
             assert_eq!(codes(&findings, Severity::Error), errors);
             assert!(findings.iter().any(|finding| finding.message == expected), "{findings:?}");

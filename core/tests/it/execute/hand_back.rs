@@ -86,6 +86,7 @@ fn a_failure_without_an_undo_hands_back_and_names_what_it_could_not_help() {
     let serves = |id, is_new, _| (if is_new && id == 6 { ProbeOutcome::Error } else { ProbeOutcome::Ok }, 5);
     let mut deployer = Deployer::probing(serves);
     deployer.kafka.topic("t").partitions.push(Partition::new(&[4, 5, 1], 10));
+    deployer.request.allow_uncontained = true;
     let step = deployer.finish();
     assert!(step.message.starts_with("the soak failed: broker 6 failed"), "{step:?}");
     assert_eq!(step.hand_back.unwrap().not_helped, ["t-3", "t-4", "t-5"]);

@@ -89,7 +89,7 @@ fn a_good_build_leads_the_canary_partitions_then_its_usual_share_and_then_reache
     deployer.until(|step| step.deployed.len() > 1);
     assert!(deployer.kafka.now - since >= 40);
     assert_eq!(deployer.finish().status, StepStatus::Done);
-    assert_eq!(deployer.brokers(ActionKind::Restart), [2, 1, 3]);
+    assert_eq!(deployer.brokers(ActionKind::Restart), [2, 3, 1]);
     assert_restored(&deployer);
 }
 

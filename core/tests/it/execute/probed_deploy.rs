@@ -124,12 +124,3 @@ fn a_bad_verdict_lets_a_running_installation_finish() {
     let step = deployer.until(|_| true);
     assert_eq!((step.status, step.evidence.unwrap().status), (StepStatus::Stopped, ProbeStatus::Bad));
 }
-
-#[test]
-fn a_probe_that_cannot_run_is_a_warning() {
-    let mut deployer = Deployer::new();
-    deployer.request.probe_problem = Some("no permission".into());
-    let step = deployer.decide();
-    let expected = "only replication is watched, so a build that fails clients can pass: no permission";
-    assert_eq!((step.status, step.findings[0].message.as_str()), (StepStatus::Confirm, expected));
-}

@@ -13,6 +13,8 @@ pub(super) struct RuleTopic {
     /// The `demotions` that were recorded last.
     recorded: Option<String>,
     pub(super) suspects: BTreeSet<i32>,
+    /// The brokers whose records say that a deployment is unfinished.
+    pub(super) unfinished: BTreeSet<i32>,
     /// Whether writes to the topic fail.
     pub(super) is_down: bool,
 }
@@ -21,7 +23,14 @@ impl RuleTopic {
     pub(super) fn new() -> Self {
         let mut log = RuleLog::new(1);
         log.add(0, "rule", Some(r#"{"podstripeRule": 1, "pods": {}, "rules": []}"#));
-        Self { log, end: 1, recorded: None, suspects: BTreeSet::new(), is_down: false }
+        Self {
+            log,
+            end: 1,
+            recorded: None,
+            suspects: BTreeSet::new(),
+            unfinished: BTreeSet::new(),
+            is_down: false,
+        }
     }
 
     /// Writes what the lease would after a step, and checks that no suspect is missing or left behind.
@@ -37,10 +46,16 @@ impl RuleTopic {
                 self.log.add(self.end, &record.key, record.value.as_deref());
                 self.end += 1;
                 let broker = record.key.strip_prefix("drained/").unwrap().parse().unwrap();
-                if record.value.is_some() {
-                    self.suspects.insert(broker);
-                } else {
-                    self.suspects.remove(&broker);
+                let value: serde_json::Value =
+                    serde_json::from_str(record.value.as_deref().unwrap_or("{}")).unwrap();
+                for (field, brokers) in
+                    [("suspect", &mut self.suspects), ("deployment", &mut self.unfinished)]
+                {
+                    if value.get(field).is_some() {
+                        brokers.insert(broker);
+                    } else {
+                        brokers.remove(&broker);
+                    }
                 }
             }
         }
@@ -51,6 +66,7 @@ impl RuleTopic {
             // A replica that has lost records must not lead until it is rebuilt.
             let lost = step.comparison.iter().flat_map(|it| &it.lost).map(|it| it.broker);
             assert_eq!(self.suspects, lost.collect(), "{step:?}");
+            assert_eq!(self.unfinished, BTreeSet::new(), "{step:?}");
         }
     }
 }

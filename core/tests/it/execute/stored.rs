@@ -202,12 +202,12 @@ fn the_journals_of_deploy_are_undone() {
 }
 
 #[test]
-fn journals_of_versions_2_to_6_open_whole() {
-    let texts =
-        [2, 3, 4, 5, 6].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
+fn journals_of_versions_2_to_8_open_whole() {
+    let texts = [2, 3, 4, 5, 6, 7, 8]
+        .map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
     for text in &texts {
         assert_eq!(DeployJournal::from_text(text).unwrap().to_text(), text.trim_end());
     }
-    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":8")).unwrap_err();
-    assert_eq!(error.message(), "journal: expected version 7 or older, got 8");
+    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":9")).unwrap_err();
+    assert_eq!(error.message(), "journal: expected version 8 or older, got 9");
 }

@@ -75,6 +75,7 @@ fn the_canaries_are_undone_one_at_a_time_when_nothing_can_be_read() {
 #[test]
 fn other_brokers_are_undone_unchecked_only_with_consent() {
     let mut deployer = undoable();
+    deployer.request.address = Some("kafka:9092".into());
     deployer.until(|step| step.message == "deploying to broker 2");
     deployer.distort = hide_cluster;
     (0..10).for_each(|_| deployer.tick());
@@ -86,6 +87,29 @@ fn other_brokers_are_undone_unchecked_only_with_consent() {
     deployer.request.allow_downtime = true;
     deployer.finish();
     assert!(deployer.upgraded.is_empty());
+}
+
+#[test]
+fn an_undo_that_cannot_see_the_cluster_needs_the_recorded_address_or_consent() {
+    for (recorded, given, consents, is_undone) in [
+        (Some("a:9092,b:9092"), Some("B:9092, c:9092"), false, true),
+        (Some("a:9092"), Some("a:9093"), false, false),
+        (Some("a:9092"), None, false, false),
+        (None, Some("a:9092"), false, false),
+        (None, None, false, false),
+        (Some("a:9092"), Some("a:9093"), true, true),
+    ] {
+        let mut deployer = undoable();
+        deployer.request.address = recorded.map(Into::into);
+        deployer.reach_soak();
+        deployer.crash();
+        (deployer.distort, deployer.request.cancel) = (hide_cluster, true);
+        (deployer.request.address, deployer.request.allow_unseen_cluster) = (given.map(Into::into), consents);
+        let journal = deployer.journal.clone();
+        let status = deployer.finish().status;
+        assert_eq!(deployer.brokers(ActionKind::Undo).len(), if is_undone { 3 } else { 0 }, "{given:?}");
+        assert_eq!((status == StepStatus::Rejected, deployer.journal == journal), (!is_undone, !is_undone));
+    }
 }
 
 #[test]

@@ -101,7 +101,13 @@ fn a_bad_coordinator_is_stopped_on_the_first_broker_that_has_one() {
 #[test]
 fn the_first_stable_coordinator_restarts_alone() {
     let mut deployer = watching(&[2, 3]);
-    deployer.kafka.topics.values_mut().for_each(|topic| topic.min_isr = 1);
+    // Brokers 1 and 2 share no partition, so they could restart together.
+    for topic in deployer.kafka.topics.values_mut() {
+        topic.min_isr = 1;
+        for it in topic.partitions.iter_mut().filter(|it| it.replicas[0] < 4) {
+            *it = Partition::new(if it.replicas[0] == 1 { &[1, 3] } else { &[2, 3] }, it.size);
+        }
+    }
     deployer.request.at_once = Some(2);
     deployer.min_isr = 1;
     let step = deployer.until(|step| step.deployed.iter().any(|id| *id < 4));

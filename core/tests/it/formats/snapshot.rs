@@ -177,7 +177,7 @@ fn kafkas_own_topics_keep_their_names() {
 #[test]
 fn what_is_wrong_is_named() {
     for (text, message) in [
-        (r#"{"podstripeSnapshot": 6}"#, "text.podstripeSnapshot: expected version 1, 2, 3, 4 or 5, got 6"),
+        (r#"{"podstripeSnapshot": 7}"#, "text.podstripeSnapshot: expected version 1, 2, 3, 4, 5 or 6, got 7"),
         (
             r#"{"podstripeSnapshot": 3, "settings": {}}"#,
             "text.settings.rules: missing; expected a list of rules",

@@ -75,7 +75,8 @@ fn configs_and_the_quorum_settle_a_rollout_in_any_order() {
         (vec![&session], 3),
     ] {
         let model = ClusterModel::load(["1,2,3"].into_iter().chain(inputs)).unwrap();
-        let order = model.rollout(&RolloutOptions::default()).unwrap();
+        let order =
+            model.rollout(&RolloutOptions::default().rule(podstripe::analysis::GroupRule::Exact)).unwrap();
         assert_eq!((order.steps.len(), order.findings), (steps, vec![]));
     }
 }

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from ..errors import CommandError, Unreachable
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile, MeasureWrites
-from ..framework.command import AllRows, AsJson, Result, command
+from ..framework.command import REPORT, Result, command
 from ..framework.groups import Without
 from ..framework.marks import MarkOptions
 from ..framework.options import argument, seconds
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 POLL_SECONDS = 2
 
 
-@command(AsJson, AllRows)
+@command(*REPORT)
 def can_restart(
     run: Run,
     broker: Annotated[int, argument("The id of the broker.")],

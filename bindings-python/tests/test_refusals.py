@@ -1,0 +1,103 @@
+"""What `apply` refuses by default, and how a run that has not done its job fails."""
+
+import pickle
+from contextlib import nullcontext
+
+import pytest
+from test_apply_driver import admin_with, plan, topic
+from test_balance import GB
+from test_can_restart import DEPLOYING
+from test_fair_shares import codes
+from test_goals import stock
+from test_suspects import SUSPECTED
+
+from podstripe import apply_step, load
+from podstripe.kafka import RunFailedError, apply, deploy, publish
+from podstripe.kafka._execute.preparation import Preparation
+
+
+def first_step(cluster, replicas, **options):
+    moves = {"partitions": [{"topic": "t", "partition": 0, "replicas": replicas}]}
+    return apply_step(cluster.to_json(), 0, plan=moves, first=True, **options)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_refused"),
+    [
+        ([1, 2, 3], [1, 4, 7], True),
+        ([1, 2, 3], [1, 2, 4], True),
+        ([1, 2, 3], [4, 5, 6], False),
+        # The partition spans too few racks already.
+        ([1, 4, 2], [1, 7, 2], False),
+    ],
+)
+def test_fewer_racks_than_before_need_consent(before, after, is_refused):
+    cluster = stock({"t": [(before, GB)]})
+    assert first_step(cluster, after).status == ("rejected" if is_refused else "confirm")
+    assert first_step(cluster, after, allow_fewer_racks=True).status == "confirm"
+
+
+def test_a_lower_replication_factor_needs_no_such_consent():
+    cluster = stock({"t": [([1, 2, 3], GB)]})
+    assert apply_step(cluster.to_json(), 0, plan=cluster.change_replication_factor(2), first=True).status == "confirm"
+
+
+@pytest.mark.parametrize(("records", "suspect"), [(SUSPECTED, 3), (DEPLOYING, 2)])
+def test_a_suspect_leads_only_with_consent(records, suspect):
+    cluster = load(stock({"t": [([4, 2, 3], GB)]}), records)
+    order = [suspect, *(id for id in (4, 2, 3) if id != suspect)]
+    assert codes(first_step(cluster, order))["SUSPECT_BROKER"] == "error"
+    assert first_step(cluster, order, allow_suspect_leaders=True).status == "confirm"
+
+
+@pytest.mark.parametrize("is_partial", [False, True])
+def test_a_drain_fails_if_its_broker_keeps_a_replica_unless_it_is_partial(is_partial):
+    cluster = stock({"t": [([1, 2, 3], GB)] * 2})
+    planned = cluster.drain(3, max_moves=1 if is_partial else None)
+    moved = [(list(row.replicas), GB) for row in cluster.after(planned).topics[0].partitions]
+    later = stock({"t": moved, "late": [([3], GB)]})
+    step = apply_step(later.to_json(), 0, plan=planned, first=True)
+    assert (step.status, codes(step)["DRAIN_INCOMPLETE"]) == (("done", "info") if is_partial else ("stopped", "error"))
+
+
+def test_a_plan_that_marks_a_broker_asks_for_the_rule_topic_and_another_does_not():
+    cluster = stock()
+    for planned, is_needed in [(cluster.drain(3), True), (cluster.balance_leaders(3), True), (cluster.fill(3), False)]:
+        step = apply_step(cluster.to_json(), 0, plan=planned, first=True, creates_rule_topic=True)
+        assert ("create topic __podstripe_rule" in step.message) == bool(step.records) == is_needed
+        if is_needed:
+            assert step.rule_topic.creation.assignment[0][0] != 3
+
+
+CALLS = {
+    "stale": lambda admin, path, **it: apply(admin, plan([2, 1], [1, 3]), path, **it),
+    "declined": lambda admin, path, **it: apply(admin, plan([2, 1], [1, 2]), path, confirm=lambda _: False, **it),
+    "no canary": lambda admin, path, **it: deploy(admin, "true {broker}", path, probe=False, **it),
+    "unpublished": lambda admin, _, **it: publish(admin, retiring=[1], confirm=lambda _: False, **it),
+}
+
+
+@pytest.mark.parametrize(
+    ("call", "status", "text"),
+    [
+        ("stale", "rejected", "PLAN_STALE: orders-0: its replicas are"),
+        ("declined", "confirm", "declined: "),
+        ("no canary", "rejected", "CANARY_NOT_DEPLOYED: pass leader_canary=True"),
+        ("unpublished", "confirm", "declined: "),
+    ],
+)
+def test_a_run_that_has_not_done_its_job_raises_with_its_result(tmp_path, monkeypatch, call, status, text):
+    monkeypatch.setattr("podstripe.kafka._execute.cluster.LAG_SECONDS", 0)
+    monkeypatch.setattr(Preparation, "check", lambda _: None)
+    monkeypatch.setattr("podstripe.kafka._execute.view.avoiding", lambda *_: nullcontext())
+    orders = topic("orders", [1, 2])
+    orders["partitions"][0]["leader_epoch"] = 0
+    admin, journal = admin_with(describe_topics=[orders]), tmp_path / "run.journal"
+    admin._manager.cluster.brokers = list
+    admin.config["bootstrap_servers"] = "127.0.0.1:1"
+    with pytest.raises(RunFailedError, match=text) as raised:
+        CALLS[call](admin, journal)
+    assert pickle.loads(pickle.dumps(raised.value)).result == raised.value.result
+    for option in ({"raise_errors": False}, {"dry_run": True}):
+        assert CALLS[call](admin, journal, **option).status == raised.value.result.status == status
+    assert "AlterPartitionReassignmentsRequest" not in admin.asked
