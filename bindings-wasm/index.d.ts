@@ -593,7 +593,8 @@ export interface PlacementLike {
 }
 
 /**
- * Returns all placed topics as a `kafka-reassign-partitions` plan, byte-identical to the tool's own.
+ * Returns all placed topics as a `kafka-reassign-partitions` plan, byte-identical to the tool's own. A planner's plan
+ * also keeps its `podstripeOrigin`.
  * @group Start here
  */
 export function toReassignmentJson(placement: PlacementLike | PlanLike): string;

@@ -43,3 +43,8 @@ def copies(planned):
 def led_without(rows, failed):
     """Returns the partitions that each broker leads once these brokers have failed."""
     return Counter(next(id for id in row if id not in failed) for row in rows)
+
+
+def in_kafkas_format(planned):
+    """Returns a result's plan, or a plan, as another tool would write it: without a starting state or goal."""
+    return json.dumps({"version": 1, "partitions": json.loads(planned.to_reassignment_json())["partitions"]})

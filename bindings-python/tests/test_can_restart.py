@@ -6,8 +6,9 @@ from types import SimpleNamespace
 import pytest
 from test_cli import podstripe
 from test_pickles import COMPAT
+from test_suspects import SUSPECTED
 
-from podstripe import PlacementError, load
+from podstripe import PlacementError, deploy_step, load
 from podstripe.cli.app import application
 from podstripe.cli.commands import can_restart as command
 from podstripe.cli.errors import Unreachable
@@ -45,6 +46,9 @@ def snapshot(*, isr=(1, 2, 3), down=(), factor=3, min_isr="2", **facts):
         ({"min_isr": "3"}, 1, "waiting does not help"),
         ({"quorum": {"voters": [1]}}, 1, "quorum"),
         ({"quorum": {"voters": [1, 2, 7]}, "down": [7]}, 1, "quorum"),
+        # The broker is fenced, but its controller still votes.
+        ({"quorum": {"voters": [1, 2, 3], "lagging": [2]}, "down": [1, 2], "isr": [3]}, 1, "without its vote"),
+        ({"quorum": {"voters": [1, 2, 3], "lagging": [2]}, "down": [1, 2], "isr": [3]}, 2, None),
         ({"quorum": None}, 1, "quorum is unknown"),
         ({"min_isr": None}, 1, "min.insync.replicas of t is unknown"),
         ({"unknown": [{"what": "hiddenTopics", "why": "denied"}]}, 1, "hidden"),
@@ -75,6 +79,22 @@ def test_an_unfinished_deployment_stops_every_restart_and_its_canary_is_a_suspec
     assert [it.brokers for it in cluster.audit().findings if it.code == "SUSPECT_BROKER"] == [(2,)]
     stored = (COMPAT / "snapshot-6.json").read_text().strip()
     assert load(stored).to_json() == cluster.to_json() == stored
+
+
+@pytest.mark.parametrize("is_restricted", [True, False])
+def test_an_unfinished_deployment_rejects_one_with_another_journal(is_restricted):
+    records = json.loads(
+        json.dumps(DEPLOYING).replace('restricted\\":true', f'restricted\\":{json.dumps(is_restricted)}')
+    )
+    cluster = load(snapshot(), records)
+    assert [it.restricted for it in cluster.summary.settings.published.deployments] == [is_restricted]
+    for retry, status in [(False, "rejected"), (True, "confirm")]:
+        assert deploy_step(cluster.to_json(), 0, "v2", first=True, allow_uncontained=True, retry=retry).status == status
+
+
+def test_only_a_suspect_may_restart_while_there_is_one():
+    cluster = load(snapshot(), SUSPECTED)
+    assert cluster.can_restart(3) and "in doubt" in cluster.can_restart(4).reason
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import json
 import pickle
 
 import pytest
-from sized_clusters import cluster_of
+from sized_clusters import cluster_of, in_kafkas_format
 from test_balance import GB, brokers_in, held, snapshot
 from test_cli_common import podstripe
 from test_fair_shares import codes
@@ -59,7 +59,7 @@ def test_a_plan_for_another_goal_is_not_blamed_for_a_rule_that_was_already_broke
 
     assert severities(getattr(cluster, check)(drain)) == severities(drain) == {"info"}
     # Without its goal, the plan may be an attempt to isolate.
-    assert severities(getattr(cluster, check)(drain.to_reassignment_json())) == {"error"}
+    assert severities(getattr(cluster, check)(in_kafkas_format(drain))) == {"error"}
 
 
 @pytest.mark.parametrize(
@@ -76,7 +76,7 @@ def test_only_a_plan_without_its_goal_gets_a_warning_for_it(plan, code):
     for given in (planned, planned.plan, cluster.save_plan(planned), pickle.loads(pickle.dumps(planned))):
         verdicts = [call(given).verdict for call in (cluster.validate, cluster.impact, cluster.batches)]
         assert [planned.verdict, *verdicts] == ["fine"] * 4
-    assert codes(cluster.validate(planned.to_reassignment_json()))[code] == "warning"
+    assert codes(cluster.validate(in_kafkas_format(planned)))[code] == "warning"
 
 
 def test_a_goal_excuses_only_the_factor_that_it_names():

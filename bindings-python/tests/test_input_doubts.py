@@ -4,7 +4,7 @@ import json
 from dataclasses import replace
 
 import pytest
-from sized_clusters import cluster_of, stock
+from sized_clusters import cluster_of, in_kafkas_format, stock
 from test_balance import GB, brokers_in, snapshot
 from test_cli import podstripe
 
@@ -243,7 +243,7 @@ def test_a_rollback_from_the_cluster_after_the_plan_needs_the_starting_state():
     for given in (plan, plan.plan, plan.plan.to_json(), cluster.save_plan(plan)):
         assert cluster.after(plan).rollback(given).plan.partitions == plan.rollback.partitions
     with pytest.raises(InvalidRequestError, match="already"):
-        cluster.after(plan).rollback(plan.to_reassignment_json())
+        cluster.after(plan).rollback(in_kafkas_format(plan))
 
 
 def test_a_saved_result_starts_from_what_its_planner_saw():
@@ -255,7 +255,7 @@ def test_a_saved_result_starts_from_what_its_planner_saw():
     assert cluster.save_plan(second) == drained.save_plan(second)
     assert cluster.save_plan(second.plan) == drained.save_plan(second)
     # A plan in Kafka's format has no starting state, so the cluster supplies it.
-    assert cluster.save_plan(second.to_reassignment_json()) != drained.save_plan(second.to_reassignment_json())
+    assert cluster.save_plan(in_kafkas_format(second)) != drained.save_plan(in_kafkas_format(second))
 
 
 def test_a_result_whose_plan_is_replaced_by_its_rollback_starts_from_the_cluster():

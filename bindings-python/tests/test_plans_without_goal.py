@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from sized_clusters import cluster_of
+from sized_clusters import cluster_of, in_kafkas_format
 from test_balance import GB
 from test_goals import RACKS, TOPICS
 
@@ -37,7 +37,7 @@ def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service(job,
     drain = cluster.drain([3, 4])
     drained = cluster.after(drain)
     plan, left = (drain.rollback, []) if job == "rollback" else (drained.fill([3]).plan, [4])
-    plan = drained.save_plan(plan.to_reassignment_json()) if is_saved else plan.to_reassignment_json()
+    plan = drained.save_plan(in_kafkas_format(plan)) if is_saved else in_kafkas_format(plan)
     if is_saved:
         assert json.loads(plan)["podstripePlan"] == 1
     step = first_step(drained, plan)
@@ -65,7 +65,7 @@ def test_a_plan_with_another_goal_does_not_end_a_retirement():
 @pytest.mark.parametrize("options", [{}, {"exclude_topics": ["__consumer_offsets"]}])
 def test_a_plan_that_empties_a_broker_says_that_it_stays_in_service(options):
     cluster = cluster_of(RACKS, WITH_OFFSETS)
-    plan = cluster.drain([3], **options).to_reassignment_json()
+    plan = in_kafkas_format(cluster.drain([3], **options))
     step = first_step(cluster, plan)
     assert records(step) == []
     for result in (step, cluster.validate(plan)):

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from enforced_cluster import PODS, EnforcedCluster
 from kafka_admins import kafka_python
+from sized_clusters import in_kafkas_format
 
 from podstripe import (
     PlacementError,
@@ -160,7 +161,7 @@ def test_only_a_goal_retires_a_broker():
     replacement = load(snapshot()).drain([4], to=[6])
     assert marks(replacement) == {"drained/4": True, "drained/6": False}
     # Without its goal, the plan retires no broker. It still copies only to the retiring one.
-    assert marks(replacement.to_reassignment_json()) == {"drained/6": False}
+    assert marks(in_kafkas_format(replacement)) == {"drained/6": False}
 
 
 def test_the_rule_topic_stays_out_of_the_pod_and_moves_in_a_drain():

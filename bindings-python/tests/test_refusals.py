@@ -9,9 +9,9 @@ from test_balance import GB
 from test_can_restart import DEPLOYING
 from test_fair_shares import codes
 from test_goals import stock
-from test_suspects import SUSPECTED
+from test_suspects import SUSPECTED, extended
 
-from podstripe import apply_step, load
+from podstripe import apply_step, lease_step, load
 from podstripe.kafka import RunFailedError, apply, deploy, publish
 from podstripe.kafka._execute.preparation import Preparation
 
@@ -69,10 +69,31 @@ def test_a_plan_that_marks_a_broker_asks_for_the_rule_topic_and_another_does_not
             assert step.rule_topic.creation.assignment[0][0] != 3
 
 
+def test_a_rule_topic_with_a_single_replica_is_not_created():
+    cluster = stock({"t": [([1], GB)]}, "ab")
+    assert (
+        apply_step(cluster.to_json(), 0, plan=cluster.drain(1), first=True, creates_rule_topic=True).rule_topic is None
+    )
+
+
+@pytest.mark.parametrize("steps", [1, 2, 3, 4])
+def test_a_run_that_is_killed_while_it_sets_up_the_rule_topic_blocks_nobody(steps):
+    def run(log, name, count, **options):
+        state = None
+        for now in range(count):
+            step = lease_step(log, now, name, state=state, **options)
+            log, state = extended(log, step.records), step.state
+            assert "RULE_UNKNOWN" not in codes(load(stock(), log).audit())
+        return log
+
+    log = run(run({"records": [], "end": 0}, "killed", steps, is_new_topic=True), "next", 6, take_over=True)
+    assert [it["key"] for it in log["records"]].count("rule") == 1
+
+
 CALLS = {
     "stale": lambda admin, path, **it: apply(admin, plan([2, 1], [1, 3]), path, **it),
     "declined": lambda admin, path, **it: apply(admin, plan([2, 1], [1, 2]), path, confirm=lambda _: False, **it),
-    "no canary": lambda admin, path, **it: deploy(admin, "true {broker}", path, probe=False, **it),
+    "unsafe": lambda admin, path, **it: deploy(admin, "true {broker}", path, probe=False, **it),
     "unpublished": lambda admin, _, **it: publish(admin, retiring=[1], confirm=lambda _: False, **it),
 }
 
@@ -82,7 +103,7 @@ CALLS = {
     [
         ("stale", "rejected", "PLAN_STALE: orders-0: its replicas are"),
         ("declined", "confirm", "declined: "),
-        ("no canary", "rejected", "CANARY_NOT_DEPLOYED: pass leader_canary=True"),
+        ("unsafe", "rejected", "RESTART_NEEDS_DOWNTIME: pass allow_downtime=True"),
         ("unpublished", "confirm", "declined: "),
     ],
 )

@@ -21,6 +21,7 @@ FORMS = {
     "decoded plan": lambda _, it: json.loads(it.plan.to_json()),
     "pickled plan": lambda _, it: pickle.loads(pickle.dumps(it.plan)),
     "parsed file": lambda _, it: parse(it.plan.to_json()).plan,
+    "for Kafka's tool": lambda _, it: it.to_reassignment_json(),
     "saved": lambda cluster, it: cluster.save_plan(it),
     "saved plan": lambda cluster, it: cluster.save_plan(it.plan),
 }
@@ -126,3 +127,13 @@ def test_the_rollback_of_a_plan_that_has_run_restores_its_start():
     Path("cluster.json").write_text(drained.to_json())
     restored = drained.after(podstripe("rollback", "plan.json", *SOURCE).out)
     assert not cluster.diff(restored).partitions and marks(restored) == ((), ())
+    reordered = drained.after(drained.balance_leaders([1, 2]))
+    assert reordered.rollback(Path("plan.json")).plan.partitions == cluster.drain(3).rollback.partitions
+
+
+@pytest.mark.usefixtures("folder")
+def test_a_plan_is_kept_while_a_journal_with_another_name_is_unfinished():
+    plan = Path("plan.json").read_text()
+    Path("run.journal").write_text(first_step(load(Path("cluster.json")), plan).journal)
+    assert podstripe("drain", *SOURCE, "--broker-list", 4, "--save", "plan.json").code == 0
+    assert Path("plan.1.json").read_text() == plan

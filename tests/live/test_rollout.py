@@ -2,8 +2,15 @@
 
 from __future__ import annotations
 
+import signal
+from contextlib import closing
+
+import pytest
 from cluster import CONTROLLER
+from kafka.admin import KafkaAdminClient
 from shell import CLUSTER, Shell
+
+from podstripe.kafka import load
 
 
 def test_no_step_of_a_rollout_takes_a_partition_under_min_isr(shell: Shell) -> None:
@@ -29,3 +36,14 @@ def test_no_step_of_a_rollout_takes_a_partition_under_min_isr(shell: Shell) -> N
         assert not shell.partitions("--under-min-isr-partitions")
         shell.cluster.start(*brokers)
         shell.wait_for_replicas()
+
+
+@pytest.mark.parametrize("fault", [signal.SIGKILL, signal.SIGSTOP])
+def test_no_broker_may_restart_beside_one_that_has_failed_but_is_not_fenced_yet(shell, fault):
+    shell("kafka-topics.sh --create --topic orders --replica-assignment 1:2:3 --bootstrap-server $KAFKA")
+    shell("podstripe can-restart 1 --wait 1m --bootstrap-server $KAFKA")
+    with closing(KafkaAdminClient(bootstrap_servers=shell.cluster.bootstrap, request_timeout_ms=1000)) as admin:
+        shell.cluster.disable(3, by=fault)
+        check = load(admin, ["brokers", "topics"], retry_for=3).can_restart(1)
+    print(check)
+    assert not check and ("broker 3" in check.reason or "did not respond" in check.reason)

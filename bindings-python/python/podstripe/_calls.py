@@ -1691,6 +1691,7 @@ def deploy_step(
     rule_topic_problem: str | None = None,
     address: str | None = None,
     allow_unseen_cluster: bool | None = None,
+    take_over: bool | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -1766,6 +1767,7 @@ def deploy_step(
         address: The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster.
         allow_unseen_cluster: Whether an undo may start although the cluster cannot be read, and the journal has not
             recorded `address`.
+        take_over: With `cancel` and no journal, whether to clear the cluster's records of all deployments and suspects.
     """
     result: DeployStep = call("deployStep", locals())
     return result

@@ -53,7 +53,7 @@ FOR_DEPLOY = _OF_ANY_RUN | {
         "probe=False to deploy without testing the brokers as a client",
     ),
     "LEASE_UNAVAILABLE": _switch("allow_uncoordinated", "if nobody else changes this cluster meanwhile"),
-    "SUSPECT_BROKER": _switch("retry", "if the fault is gone"),
+    "SUSPECT_BROKER": _switch("retry", "if the fault is gone and that journal is lost"),
 }
 
 

@@ -52,7 +52,7 @@ class _PlanExports(_ClientCalls):
         return _native.plan_json(self)
 
     def to_reassignment_json(self) -> str:
-        """Return the plan as a `kafka-reassign-partitions` file, byte-identical to the tool's own.
+        """Return the plan as a `kafka-reassign-partitions` file, as the tool prints it, plus any `podstripe_origin`.
 
         >>> import podstripe
         >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan

@@ -14,18 +14,17 @@ use crate::{
     cluster::BrokerId,
     error::{are, count_of, listed, named},
     placement::RULE_TOPIC,
-    state::{ClusterState, Published, Quorum, ids_where},
+    state::{ClusterState, Published, Quorum, ids_where, missing},
     value::{Note, brief},
 };
 
 /// The findings of a rollout that speak against every restart.
-const DOUBTS: [FindingCode; 6] = [
+const DOUBTS: [FindingCode; 5] = [
     FindingCode::IsrUnknown,
     FindingCode::MinIsrUnknown,
     FindingCode::PartialView,
     FindingCode::QuorumUnknown,
     FindingCode::RuleUnknown,
-    FindingCode::SuspectBroker,
 ];
 
 /// Whether a broker may be stopped now.
@@ -72,9 +71,12 @@ impl RestartCheck {
             let others = other_brokers(broker, facts);
             let own = own_obstacles(broker, &order, others.is_empty());
             findings.extend(others.into_iter().chain(own));
+        } else {
+            findings.extend(facts.quorum.and_then(|quorum| needed_voter(broker, quorum)));
         }
         let applies = |it: &&Finding| match it.code {
-            FindingCode::SuspectBroker => true,
+            // A restart is how a suspect gets a good build.
+            FindingCode::SuspectBroker => !it.brokers.contains(&broker),
             FindingCode::ReplicaLacksData => {
                 it.brokers.iter().any(|id| *id != broker) && facts.judge.is_up(broker)
             }
@@ -118,6 +120,19 @@ fn unfinished_deployment(facts: RestartFacts<'_>, order: &Rollout) -> Option<Fin
     let message =
         format_args!("a deployment is unfinished; wait for it. If it is not running, {END_DEPLOYMENT}");
     Some(Finding::new(FindingCode::RunUnfinished, Severity::Error, message))
+}
+
+/// Reports a fenced broker whose controller still votes, if the quorum has no majority without it.
+fn needed_voter(broker: BrokerId, quorum: &Quorum) -> Option<Finding> {
+    let voting = missing(&quorum.voters, quorum.lagging.as_ref()?);
+    // A quorum of fewer than three never survives a restart, so waiting would not help.
+    let is_needed =
+        voting.contains(&broker) && quorum.voters.len() > 2 && 2 * (voting.len() - 1) <= quorum.voters.len();
+    let message =
+        format_args!("broker {broker} is fenced, but the controller quorum has no majority without its vote");
+    is_needed.then(|| {
+        Finding::new(FindingCode::QuorumAtRisk, Severity::Error, message).with_brokers([broker].into())
+    })
 }
 
 /// Reports the other brokers that are down or catching up. One without replicas can stay down without harm.

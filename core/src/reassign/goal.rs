@@ -60,11 +60,6 @@ pub(super) enum Access {
 }
 
 impl Limits {
-    /// Returns whether the moves or the bytes are limited.
-    pub(super) const fn has_budget(&self) -> bool {
-        self.max_moves.is_some() || self.max_moves_per_broker.is_some() || self.max_bytes.is_some()
-    }
-
     /// Whether they may leave partitions for another plan.
     pub(super) const fn bound_moves(&self) -> bool {
         self.max_moves.is_some() || self.max_moves_per_broker.is_some() || self.max_bytes.is_some()

@@ -131,7 +131,7 @@ fn plan_within(
     (result.summary, result.brokers) = (summary, brokers);
     if !stated.is_none() {
         // Full disks can leave work too, but then nobody has asked for a partial plan.
-        let is_cut = result.remaining > 0 && (limits.partial || limits.has_budget());
+        let is_cut = result.remaining > 0 && (limits.partial || limits.bound_moves());
         let partial = is_cut || (limits.partial && !result.unreachable.is_empty());
         result.goal = Some(PlanGoal { partial, ..stated.clone() });
     }

@@ -3,7 +3,7 @@
 //! In a runtime without objects of ours (JavaScript's answers are plain), the answer itself comes back, or any list of
 //! topics with replicas, such as one that was kept as JSON.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use crate::{
     api::request::inputs::check_not_withheld,
@@ -14,19 +14,24 @@ use crate::{
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     planning::place::result::whole_assignment,
-    state::Plan,
+    state::{PLAN_ORIGIN, Plan},
     value::{ToJson as _, Top, Value},
 };
 
 /// Formats the topics of a placement, `{"topics": [{"name", "startPartition", "replicas"}]}`, or the partitions of a
 /// plan, `{"partitions": [{"topic", "partition", "replicas"}]}`, as a plan for `kafka-reassign-partitions`: see
 /// [`formats::reassignment_json`]. The replicas of a topic may be a flat list, as from `placeFlat`, if
-/// `replicationFactor` is set. Topics that failed are left out.
+/// `replicationFactor` is set. Topics that failed are left out. A planner's plan keeps its origin.
 ///
 /// # Errors
 /// Returns `INVALID_REQUEST`, with the field path.
 pub fn reassignment_json(placement: &Value) -> Result<String, Error> {
-    Ok(formats::reassignment_json(planned(placement)?.rows()))
+    let plan = planned(placement)?;
+    let text = formats::reassignment_json(plan.rows());
+    Ok(match (text.strip_suffix('}'), &plan.origin) {
+        (Some(fields), Some(origin)) => format!("{fields},\"{PLAN_ORIGIN}\":{}}}", origin.0.to_json()),
+        _ => text,
+    })
 }
 
 /// Formats a placement or plan as plans appear in results, omitting unknown log directories.

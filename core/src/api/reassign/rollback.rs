@@ -20,7 +20,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
 };
 
 impl ClusterModel<'_> {
-    /// Returns the plan that undoes `plan`. If that has run already, it needs its starting state.
+    /// Returns the plan that undoes `plan`: back to its starting state if it has one, or else to the current assignment.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without topics, or if the earlier assignment is unknown; `UNKNOWN_TOPIC_OR_PARTITION`.
@@ -35,7 +35,7 @@ impl ClusterModel<'_> {
         let (mut has_begun, mut undoes_something) = (false, plan.entries.is_empty());
         let current = reassign::current_of(self.current()?, &plan.rows())?;
         for ((entry, back), (_, now)) in plan.entries.iter().zip(&mut rollback.plan.entries).zip(current) {
-            if let Some(start) = details.start_of(&entry.row()).filter(|_| *now.target() == *entry.replicas) {
+            if let Some(start) = details.start_of(&entry.row()).filter(|it| *now.target() != *it.replicas) {
                 back.replicas.clone_from(&start.replicas);
                 back.log_dirs = None;
                 has_begun = true;

@@ -15,7 +15,7 @@ use super::{
     request::{ActionFailure, ApplyRequest},
     result::ApplyStep,
     survey::{survey, topic_of},
-    throttles::unreadable,
+    throttles::{standing_rate, unreadable},
 };
 use crate::{
     analysis::{
@@ -204,14 +204,16 @@ pub(super) fn new_run(
     // A cancellation starts no copy, and must not depend on the permission to set a throttle.
     let needs_throttle =
         !request.unthrottled && !request.cancel && topics.iter().flat_map(|it| &it.moves).any(Move::copies);
-    let chosen = request.throttle.or(plan.throttle.filter(|_| needs_throttle));
+    let default = request.default_throttle.unwrap_or(DEFAULT_THROTTLE);
+    let standing = standing_rate(observed).filter(|rate| *rate < default);
+    let chosen = request.throttle.or(plan.throttle.or(standing).filter(|_| needs_throttle));
     let raises_throttle = chosen.is_none() && needs_throttle;
     let mut run = Run {
         podstripe_apply: 0,
         cluster_id: observed.snapshot.cluster_id.clone(),
         plan: plan.digest(),
         phase: Phase::Moving,
-        throttle: if raises_throttle { request.default_throttle.or(Some(DEFAULT_THROTTLE)) } else { chosen },
+        throttle: chosen.or(raises_throttle.then_some(default)),
         raises_throttle,
         max_moves_per_broker: request.max_moves_per_broker.unwrap_or(DEFAULT_SLOTS),
         max_disk_percent: request

@@ -11,7 +11,7 @@ use crate::{
     analysis::{Finding, FindingCode, KafkaVersion, Severity, incomplete_drain},
     cluster::BrokerId,
     error::{Error, are, named},
-    execute::{RuleTopicSetup, StepStatus, mark_records, observed::Observed},
+    execute::{ClusterAction, RuleTopicSetup, StepStatus, mark_records, observed::Observed},
     placement::RULE_TOPIC,
     planning::ruled_cluster::RuledCluster,
     state::{
@@ -35,6 +35,9 @@ pub(super) fn with_records(
     if request.creates_rule_topic && !Marks::default().after(goal).is_empty() {
         step.rule_topic =
             ruled.judged(|judge| RuleTopicSetup::for_run(observed.state, &judge.pursuing(goal), &[]))?;
+        // A single replica would keep its broker from ever restarting without downtime.
+        let is_single = |it: &ClusterAction| it.assignment.iter().any(|replicas| replicas.len() < 2);
+        step.rule_topic.take_if(|it| it.creation.as_ref().is_some_and(is_single));
     }
     let none = Published::default();
     let published = observed.snapshot.settings.published.as_ref();

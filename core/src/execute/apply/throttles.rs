@@ -48,6 +48,15 @@ pub(super) fn unreadable<'i>(
         .collect()
 }
 
+/// Returns the lowest rate of a cluster whose operator throttles all replicas of a topic. No tool leaves such a list behind.
+pub(super) fn standing_rate(observed: &Observed<'_>) -> Option<u64> {
+    let mut lists =
+        observed.state.topics.iter().flat_map(|it| THROTTLED_REPLICAS.map(|name| it.config(name)));
+    lists.find(|list| list.is_some_and(|text| text.trim() == "*"))?;
+    let rates = observed.brokers.iter().flat_map(|it| SIDES.map(|side| rate(observed, it.id, side)));
+    rates.flatten().flatten().filter(|rate| *rate > 0).min()
+}
+
 pub(super) fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> ClusterAction {
     let name = match side {
         Side::Leader => LEADER_RATE,

@@ -7,6 +7,7 @@ use crate::{
     analysis::{Finding, FindingCode, Severity, canary_brokers},
     error::Error,
     execute::{RuleTopicSetup, StepStatus, observed::Observed},
+    placement::RULE_TOPIC,
 };
 
 /// Returns an error for each of them that the driver lacks.
@@ -35,6 +36,15 @@ pub(super) fn with_rule_topic(
     step.rule_topic = observed.labelled(request.rules.as_ref())?.judged(|judge| {
         RuleTopicSetup::for_run(observed.state, judge, &canary_brokers(judge, Some(&request.pod_order)))
     })?;
+    let is_new = step.status == StepStatus::Confirm && !step.awaits_promotion;
+    if is_new && observed.partitions().any(|(_, now)| now.is_moving()) {
+        let message = format_args!(
+            "a reassignment is in progress, and whoever runs it holds no lease, because the cluster has no topic \
+             {RULE_TOPIC} yet; wait until it has finished"
+        );
+        let finding = Finding::new(FindingCode::LeaseUnavailable, Severity::Error, message);
+        return Ok(DeployStep::checked(step.message, [finding].into()));
+    }
     if let Some(setup) = step.rule_topic.as_ref().filter(|_| step.status == StepStatus::Confirm) {
         step.message = format!("{}; {}, so that other runs see this one", step.message, setup.describe());
     }

@@ -76,22 +76,24 @@ pub(super) fn adopt_suspects(
     (!ids.is_empty()).then(|| Finding::new(FindingCode::SuspectBroker, severity, message).with_brokers(ids))
 }
 
-/// Reports a deployment with another journal that has not ended, unless its broker is a suspect anyway.
-///
-/// Only that journal can restore the replica order of its leader canary, so that is an error unless the user retries.
+/// Reports a deployment with another journal that has not ended. It is an error unless the user retries, because only that
+/// journal knows which brokers run its build, and how to restore the replica order.
 pub(super) fn other_deployment(
     deployment: &Deployment,
     observed: &Observed<'_>,
     retries: bool,
 ) -> Option<Finding> {
     let published = observed.snapshot.settings.published.as_ref()?;
-    let mut others = published.deployments.iter().filter(|it| it.journal != deployment.journal_id);
-    let other = others.find(|it| published.suspect(it.broker).is_none())?;
-    let severity = if other.restricted && !retries { Severity::Error } else { Severity::Warning };
-    let message = format!(
-        "a deployment with another journal is unfinished, so brokers such as {} may run its build; resume, undo or cancel it \
-         with that journal",
-        other.broker
+    published.deployments.iter().find(|it| it.journal != deployment.journal_id)?;
+    let severity = if retries { Severity::Warning } else { Severity::Error };
+    let message = format_args!(
+        "a deployment with another journal is unfinished, so some brokers may run its build; resume, undo or cancel it with \
+         that journal"
     );
-    Some(Finding::new(FindingCode::SuspectBroker, severity, message).with_brokers([other.broker].into()))
+    Some(Finding::new(FindingCode::SuspectBroker, severity, message))
+}
+
+/// Returns the `demotions` that clear every deployment and suspect of these brokers, whichever journal has recorded them.
+pub(super) fn forgetting(brokers: Vec<BrokerId>) -> Demotions {
+    Demotions { replaced: brokers, ..Demotions::default() }
 }

@@ -5,7 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     begin::{begin, digest},
     coordination::{missing_safeguards, with_rule_topic},
-    demotions::demotions,
+    demotions::{demotions, forgetting},
     deployment::{Deployment, Member, MemberState},
     evidence::{assess, probing, watching},
     hand_back::{distrust_failed_build, hand_back, with_leadership},
@@ -68,8 +68,13 @@ fn cancel_without_journal(request: &DeployRequest) -> DeployStep {
                        give the journal, or deploy the old build, without the probe if that fails";
         return DeployStep::new(StepStatus::Stopped, message);
     }
-    let message =
-        "this journal has no deployment to cancel; one that was started elsewhere needs its own journal";
+    if let Some(brokers) = request.cluster.brokers.as_ref().filter(|_| request.take_over) {
+        let demotions = Some(forgetting(brokers.iter().map(|it| it.id).collect()).to_json());
+        let message = "the cluster has forgotten its unfinished deployments and suspects; no build or replica order was changed";
+        return DeployStep { demotions, ..DeployStep::new(StepStatus::Cancelled, message) };
+    }
+    let message = "this journal has no deployment to cancel; one that was started elsewhere needs its own journal. If that is \
+                   lost, set takeOver to make the cluster forget it";
     DeployStep::new(StepStatus::Cancelled, message)
 }
 

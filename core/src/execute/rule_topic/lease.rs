@@ -14,7 +14,7 @@ use super::{
     lease_record::{LeaseRecord, PREFIX, State},
     log::{RuleLog, RuleRecord, Stored},
     mark::Demotions,
-    publication::rule_record,
+    publication::{is_first_lease, rule_record},
 };
 use crate::{
     error::{Error, ErrorCode},
@@ -151,7 +151,9 @@ pub fn lease_step(request: &LeaseRequest) -> Result<LeaseStep, Error> {
         Err(problem) => (LeaseStatus::Unknown, problem),
     };
     let Turn { memory, mut records, is_wanted, .. } = turn;
-    if request.is_new_topic && status == LeaseStatus::Held && !request.log.has_rule_record() {
+    // The first holder writes its own rule if it publishes. A later one finishes what the first has left undone.
+    let writes_no_rule = request.is_new_topic || !memory.key.as_deref().is_some_and(is_first_lease);
+    if status == LeaseStatus::Held && writes_no_rule && request.log.awaits_first_rule() {
         records.push(rule_record(&Published::default()));
     }
     // A cancellation does not wait for the lease, so it may have to write these when it ends.
@@ -228,7 +230,10 @@ impl Turn<'_> {
         let is_obsolete = |(it, other): &&Entry<'_>| {
             other.term < record.term || other.state == State::Claim && !other.has_won(it.offset)
         };
-        self.records.extend(entries.iter().filter(is_obsolete).map(|(it, _)| RuleRecord::tombstone(it.key)));
+        if !self.request.log.awaits_first_rule() {
+            let obsolete = entries.iter().filter(is_obsolete);
+            self.records.extend(obsolete.map(|(it, _)| RuleRecord::tombstone(it.key)));
+        }
         (LeaseStatus::Pending, "renewing the lease".into())
     }
 

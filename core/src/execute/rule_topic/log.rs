@@ -44,7 +44,7 @@ pub struct RuleLog {
 pub(super) struct Stored<'l> {
     pub(super) offset: u64,
     pub(super) key: &'l str,
-    value: &'l str,
+    pub(super) value: &'l str,
 }
 
 impl RuleLog {
@@ -67,6 +67,11 @@ impl RuleLog {
         records.filter_map(|(key, (offset, value))| {
             Some(Stored { offset: *offset, key, value: value.as_ref()? })
         })
+    }
+
+    /// Returns whether a key has a record or a tombstone.
+    pub(super) fn has_key(&self, key: &str) -> bool {
+        self.records.contains_key(key)
     }
 
     /// Returns tombstones for the records that satisfy a condition.

@@ -141,7 +141,7 @@ pub(crate) fn mark_records(published: &Published, after: &Marks) -> Vec<RuleReco
 }
 
 /// What a deployment knows about its brokers. Its driver passes this to the lease as text.
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(in crate::execute) struct Demotions {
     /// The id of the deployment's journal.

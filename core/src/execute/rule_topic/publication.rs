@@ -64,7 +64,7 @@ impl RuleLog {
     pub(crate) fn published(&self) -> Published {
         match self.publication() {
             Ok(Some(published)) => published,
-            Ok(None) if self.is_unused() => Published::default(),
+            Ok(None) if self.is_unused() || self.awaits_first_rule() => Published::default(),
             Ok(None) => {
                 Published::unknown(format!("topic {RULE_TOPIC} holds no rule; publish one, or withdraw it"))
             }
@@ -77,20 +77,33 @@ impl RuleLog {
         self.end == 0 && self.stored().next().is_none()
     }
 
+    /// Returns whether the topic's first lease has been claimed, but no rule has followed. That run may have been killed.
+    pub(super) fn awaits_first_rule(&self) -> bool {
+        !self.has_key(RULE) && self.stored().any(|it| is_first_lease(it.key))
+    }
+
     /// Returns whether a rule has been published or withdrawn, even if that record cannot be read.
     pub(crate) fn has_rule_record(&self) -> bool {
         self.stored().any(|it| it.key == RULE)
     }
 
-    /// Returns a text that changes with every publication.
+    /// Returns a text that changes with every publication. The empty rule that a lease writes is none.
     pub(crate) fn revision(&self) -> String {
-        self.stored().find(|it| it.key == RULE).map_or("none".into(), |it| format!("{}", it.offset))
+        let empty = rule_record(&Published::default()).value;
+        self.stored()
+            .find(|it| it.key == RULE && Some(it.value) != empty.as_deref())
+            .map_or("none".into(), |it| format!("{}", it.offset))
     }
 
     /// Returns tombstones for the unreadable records, except the rule's, which a publication replaces.
     pub(crate) fn repairs(&self) -> Vec<RuleRecord> {
         self.tombstones(|stored| stored.key != RULE && content_of(stored).is_err())
     }
+}
+
+/// Returns whether a key is that of a lease which was claimed in an empty topic.
+pub(super) fn is_first_lease(key: &str) -> bool {
+    key.strip_prefix(PREFIX).is_some_and(|rest| rest.starts_with("0/"))
 }
 
 /// Returns the record that publishes pods and rules.

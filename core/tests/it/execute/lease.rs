@@ -123,7 +123,8 @@ fn an_automatic_run_gives_way_and_lets_the_person_go_first() {
     assert_eq!(person.settle(&mut topic, 3).status, LeaseStatus::Held);
     person.settle(&mut topic, 4);
     topic.compact(topic.end);
-    assert_eq!(topic.records.len(), 1, "the records of earlier terms are deleted");
+    let leases = topic.records.values().filter(|it| it.key.starts_with("lease/"));
+    assert_eq!(leases.count(), 1, "the records of earlier terms are deleted");
 }
 
 #[test]

@@ -58,6 +58,17 @@ fn the_question_names_the_new_rule_topic_which_stays_off_the_canary() {
 }
 
 #[test]
+fn the_rule_topic_is_not_created_beside_a_reassignment_whose_run_holds_no_lease() {
+    let mut deployer = Deployer::new();
+    deployer.request.creates_rule_topic = true;
+    deployer.kafka.topic("t").partitions[0].size = 1 << 39;
+    deployer.kafka.topic("t").partitions[0].reassign(&[1, 2, 4]);
+    deployer.request.allow_uncontained = true;
+    let step = deployer.finish();
+    assert_eq!((step.status, step.findings[0].code), (StepStatus::Rejected, FindingCode::LeaseUnavailable));
+}
+
+#[test]
 fn the_cluster_records_a_deployment_until_it_has_ended() {
     for cancels in [false, true] {
         let mut deployer = Deployer::new();
@@ -67,6 +78,19 @@ fn the_cluster_records_a_deployment_until_it_has_ended() {
         deployer.request.cancel = cancels;
         deployer.finish();
         assert_eq!(deployer.rule_topic.unfinished.len(), 0);
+    }
+}
+
+#[test]
+fn without_the_journal_only_taking_over_clears_that_record() {
+    let mut deployer = Deployer::new();
+    deployer.reach_soak();
+    (deployer.journal, deployer.request.cancel) = (None, true);
+    deployer.crash();
+    for (take_over, left) in [(false, 1), (true, 0)] {
+        deployer.request.take_over = take_over;
+        assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+        assert_eq!(deployer.rule_topic.unfinished.len(), left);
     }
 }
 

@@ -3,7 +3,7 @@
 use podstripe::{
     analysis::FindingCode,
     execute::{ApplyStep, SavedPlan, StepStatus},
-    value::Value,
+    value::{Decimal, Value},
 };
 
 use super::{driver::Driver, simulator::Kafka};
@@ -53,7 +53,7 @@ fn the_request_decides_before_the_plan_and_the_plan_before_the_default() {
         (driver.request.throttle, driver.request.unthrottled) = (requested, unthrottled);
         driver.request.default_throttle = None;
         let (steps, highest) = run(&mut driver);
-        assert_eq!(steps[0].throttle.map(|it| it.get()), expected.map(i128::from));
+        assert_eq!(steps[0].throttle.map(Decimal::get), expected.map(i128::from));
         assert_eq!((steps.last().unwrap().status, highest), (StepStatus::Done, expected));
     }
 }
@@ -105,4 +105,18 @@ fn the_default_leaves_the_rate_of_another_reassignment_alone() {
     driver.kafka.node(1).rates = [Some(60), None];
     let (steps, highest) = run(&mut driver);
     assert_eq!((steps.last().unwrap().status, highest), (StepStatus::Done, Some(60)));
+}
+
+#[test]
+fn the_default_keeps_to_a_standing_limit_but_not_to_a_leftover() {
+    for (list, rate, expected) in [("*", 60, 60), ("*", 900, 100), ("1:1", 60, 100)] {
+        let mut driver = moving(10_000, 0);
+        driver.kafka.topic("t").lists = [list.into(), list.into()];
+        driver.kafka.node(1).rates = [Some(rate), Some(rate)];
+        let before = driver.kafka.throttles();
+        assert_eq!(driver.step().throttle.map(Decimal::get), Some(expected.into()));
+        driver.steps(3);
+        assert_eq!(driver.kafka.nodes[&1].rates, [Some(expected); 2]);
+        assert_eq!((driver.finish().status, driver.kafka.throttles()), (StepStatus::Done, before));
+    }
 }

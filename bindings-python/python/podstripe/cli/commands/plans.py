@@ -51,7 +51,7 @@ def rollback(
 ) -> Result:
     """Print a plan that reverts the given plan.
 
-    A plan from podstripe has its starting state, so it can be reverted after it has run. For any other, --current must
+    A planner's plan has its starting state, so it can be reverted after it has run. For any other, --current must
     describe the topics before it runs. Pass the output to apply or kafka-reassign-partitions. If a partition is already
     being reassigned, the rollback restores its original replicas; cancel that reassignment first.
     Use - as a FILE to read standard input.

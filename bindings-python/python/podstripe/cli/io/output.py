@@ -55,10 +55,22 @@ def _needed_as(path: Path) -> str | None:
         return None
     if path.suffix == ".journal":
         return "the journal of a run"
-    with suppress(OSError, EOFError, UnicodeError):
-        if (journal := journal_of(path)).is_file() and is_unfinished(text_of(journal)):
-            return f"the plan of the unfinished run in {journal}, which apply resumes or cancels"
+    if _is_unfinished(journal := journal_of(path)):
+        return f"the plan of the unfinished run in {journal}, which apply resumes or cancels"
     return None
+
+
+def _is_unfinished(journal: Path) -> bool:
+    with suppress(OSError, EOFError, UnicodeError):
+        return journal.is_file() and is_unfinished(text_of(journal))
+    return False
+
+
+def _may_be_needed(path: Path, option: str) -> bool:
+    """Returns whether a file is named like a rollback, or may be the plan of an unfinished run with --journal."""
+    journals = [*path.parent.glob("*.journal"), *Path().glob("*.journal")] if option == "--save" else []
+    unmatched = (it for it in journals if not it.with_suffix(".json").exists())
+    return bool(ROLLBACK_NAME.search(path.name)) or any(map(_is_unfinished, unmatched))
 
 
 @contextmanager
@@ -74,7 +86,7 @@ def written_to(path: Path | None, option: str = "--output", *, is_rollback: bool
         with replacing(path) as temporary:
             with temporary.open("a", encoding="utf-8", newline="\n") as file, redirect_stdout(file):
                 yield
-            if (is_rollback or ROLLBACK_NAME.search(path.name)) and temporary != path and path.is_file():
+            if temporary != path and path.is_file() and (is_rollback or _may_be_needed(path, option)):
                 _keep_earlier(path, temporary)
     except OSError as error:
         raise CommandError(f"{option} {path}: {error.strerror}") from error

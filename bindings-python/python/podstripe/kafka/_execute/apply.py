@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ... import PlacementError
 from ..._calls import apply_step
+from ..._reads import DEFAULT_THROTTLE
 from .._admin import AdminLike
 from .._internals import addresses_of
 from .._probe.inspector import Inspector
@@ -129,7 +130,7 @@ class _Driver:
             return self._prepare(self._first_step())
         request = {**self.options, "plan": self.plan, "journal": self.journal.text}
         now = snapshot or self.cluster.observe(sizes=True)
-        step = apply_step(now, int(time.time()), first=True, created={}, inspections=[], **request, **self._offer)
+        step = apply_step(now, int(time.time()), first=True, created={}, inspections=[], **request, **self._observed)
         if step.is_creation:
             self.creation = Creation(self.cluster, now, request, self.warn)
             _check_topic_configs(step, self.cluster, self.warn)
@@ -203,10 +204,14 @@ class _Driver:
         return bool(self.options.get("cancel"))
 
     @property
-    def _offer(self) -> dict[str, Any]:
-        """The argument that lets a first step ask for the rule topic. It depends on the latest snapshot."""
+    def _observed(self) -> dict[str, Any]:
+        """The arguments of a first step that depend on the latest snapshot."""
         is_missing = self.cluster.reads_rule and not self.cluster.has_rule_topic
-        return {"creates_rule_topic": self.may_create_rule_topic and is_missing}
+        # A broker's own rate would override a lower one that the operator has set for the whole cluster.
+        rates = self.cluster.observer.inherited_rates if self.cluster.observer else ()
+        default = min([DEFAULT_THROTTLE, *filter(None, rates)])
+        given = {"creates_rule_topic": self.may_create_rule_topic and is_missing, "default_throttle": default}
+        return {name: value for name, value in given.items() if name not in self.options}
 
     def _decide(self, only: Collection[str] = (), **given: Any) -> ApplyStep:
         now = self.cluster.observe(sizes=True, only=only)
@@ -220,7 +225,7 @@ class _Driver:
     def _validate(self, own_snapshot: str | None = None, **given: Any) -> ApplyStep:
         """Returns a first step, after the inspections of brokers that it asks for."""
         now = own_snapshot or self.cluster.observe(sizes=True)
-        request = dict(plan=self.plan, journal=self.journal.text, **self.options, **self._offer, **given)
+        request = dict(plan=self.plan, journal=self.journal.text, **self.options, **self._observed, **given)
         if self.cluster.observer is not None:
             request["topic_overrides"] = self.cluster.observer.topic_overrides
         inspections: list[dict[str, Any]] = []

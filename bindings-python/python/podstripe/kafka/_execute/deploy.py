@@ -114,7 +114,7 @@ def deploy(
     has_probe = (probe or probe_client is not None) and not is_cancelling
     options |= {"build": shlex.join(templates.get("restart", ())), "has_probe": has_probe}
     options |= {"tests_features": True, "watches_traffic": has_probe if traffic is None else traffic}
-    options |= {"inspects_brokers": True}
+    options |= {"inspects_brokers": True, "take_over": take_over}
     with opened(Path(journal), read_only=dry_run) as stored, ExitStack() as stack:
         is_optional = bool(options.get("ignore_cluster_rule"))
         lease = Lease("deploy", stored.identify, warn, take_over=take_over, is_optional=is_optional)

@@ -108,6 +108,8 @@ class Observer(KafkaPython):
         self._topics: list[TopicMetadata] = []
         self.is_kraft = False
         self.topic_overrides: dict[str, list[str]] = {}
+        self.inherited_rates: set[int] = set()
+        """The cluster-wide replication rates, which the snapshot leaves out."""
         self.rule_facts: dict[str, Any] = {}
         """The snapshot's fields for the rule topic. Empty if it does not exist."""
 
@@ -198,7 +200,11 @@ class Observer(KafkaPython):
     def _includes(self, config: Any) -> bool:
         # An inherited rate must be restored by deleting the broker's own value.
         is_own = config.config_source == ConfigSourceType.DYNAMIC_BROKER_CONFIG
-        return bool(is_own or config.is_sensitive or config.name not in RATE_CONFIGS)
+        if is_own or config.is_sensitive or config.name not in RATE_CONFIGS:
+            return True
+        if config.name.endswith("replication.throttled.rate") and (config.value or "").isdecimal():
+            self.inherited_rates.add(int(config.value))
+        return False
 
     def _add_eligible(self, topics: list[TopicMetadata]) -> None:
         """No decision depends on eligible leader replicas."""
