@@ -115,7 +115,7 @@ def test_enforce_waits_until_a_suspect_is_cleared(monkeypatch, tmp_path):
     cluster.rule_log = rule_log({5: SUSPECT}, PODS)
     cluster.once()
     event = cluster.once()
-    assert event.status == "waiting" and "broker 5 (suspect); resume, undo or cancel" in event.message
+    assert event.status == "waiting" and "broker 5 (suspect); resume or undo" in event.message
     assert cluster.replicas("orders") == [[1, 2, 3]] * 10
     cluster.rule_log = rule_log({}, PODS)
     assert cluster.once().status == "compliant" and cluster.replicas("orders")[9] == [4, 5, 6]

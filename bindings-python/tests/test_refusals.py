@@ -2,6 +2,7 @@
 
 import pickle
 from contextlib import nullcontext
+from warnings import catch_warnings
 
 import pytest
 from test_apply_driver import admin_with, plan, topic
@@ -11,7 +12,7 @@ from test_fair_shares import codes
 from test_goals import stock
 from test_suspects import SUSPECTED, extended
 
-from podstripe import apply_step, lease_step, load
+from podstripe import Topic, apply_step, lease_step, load
 from podstripe.kafka import RunFailedError, apply, deploy, publish
 from podstripe.kafka._execute.preparation import Preparation
 
@@ -48,6 +49,26 @@ def test_a_suspect_leads_only_with_consent(records, suspect):
     order = [suspect, *(id for id in (4, 2, 3) if id != suspect)]
     assert codes(first_step(cluster, order))["SUSPECT_BROKER"] == "error"
     assert first_step(cluster, order, allow_suspect_leaders=True).status == "confirm"
+
+
+@pytest.mark.parametrize(
+    ("records", "replicas", "is_refused"),
+    [
+        (SUSPECTED, [3, 4, 5], True),
+        (SUSPECTED, [4, 5, 3], False),
+        # No other replica could lead.
+        (SUSPECTED, [3], False),
+        # The deployment takes a new partition away from its leader canary.
+        (DEPLOYING, [2, 4, 6], False),
+    ],
+)
+def test_a_new_topic_is_not_led_by_a_suspect(records, replicas, is_refused):
+    cluster = load(stock(), records)
+    placed = cluster.place({"topics": [{"name": "new", "replicaAssignment": [replicas]}]}, seed=1)
+    with catch_warnings(action="ignore"):
+        steps = [cluster.create_step(placed), apply_step(cluster.to_json(), 0, plan=placed, first=True)]
+    assert [step.status == "rejected" for step in steps] == [is_refused] * 2
+    assert cluster.create_step(cluster.place(Topic("new", 30, 3), balance=True)).status != "rejected"
 
 
 @pytest.mark.parametrize("is_partial", [False, True])

@@ -133,6 +133,7 @@ const PHRASES: &[[&str; 3]] = &[
         "or pass allow_unseen_cluster=True to undo",
         "or pass --yes to undo",
     ],
+    ["use the balanced placer, which", "place with balance=True, which", "place with --balance, which"],
     ["set takeOver to make", "pass take_over=True to make", "pass --take-over to make"],
     ["run balanceLeaders first", "run balance_leaders first", "run balance-leaders first"],
     [

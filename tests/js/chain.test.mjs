@@ -17,6 +17,8 @@ function chain(on, plan) {
 
 test("the moves and the rollback are not written, and the result is not changed", () => {
   const planned = cluster.drain([1]);
+  // A long text is handed over beside the JSON.
+  delete planned.plan.podstripeOrigin;
   const copy = structuredClone(planned);
   const unread = { rollback: null, moves: null, findings: null, causes: null, overview: null };
   assert.deepEqual(JSON.parse(argumentsText([planned, { plan: planned, half: "current" }])[0]), [
@@ -31,7 +33,7 @@ test("every form of savePlan records the assignment that the planner saw", async
   const expected = cluster.savePlan(planned);
   const drained = cluster.after(planned);
   const current = drained.toJson();
-  assert.notEqual(drained.savePlan(planned.plan), cluster.savePlan(planned.plan));
+  assert.equal(drained.savePlan(planned.plan), expected);
   assert.equal(drained.savePlan(planned), expected);
   assert.equal(savePlan({ plan: planned, current }), expected);
   assert.equal(await (await worker.load(current)).savePlan(planned), expected);
@@ -46,7 +48,7 @@ test("a result is read like its text, also when it is edited or passed to anothe
     () => planned.plan.partitions.pop(),
     () => (planned.plan.partitions[0].replicas[0] = 99),
     () => (planned.plan = planned.rollback),
-    () => delete planned.goal,
+    () => delete planned.plan.podstripeOrigin,
   ];
   const seen = new Set();
   for (const edit of edits) {

@@ -85,7 +85,10 @@ test("a creation without a response is unknown, and stops the later ones", async
     () => Promise.reject(new Error("reset")),
   ];
   const client = admin({ createTopics: () => results.shift()() });
-  const creation = await create(client, placed(await load(client), "a", "b", "c", "d"));
+  const error = await create(client, placed(await load(client), "a", "b", "c", "d")).then(assert.fail, (it) => it);
+  assert.deepEqual([error.name, error.code], ["ClusterError", "CREATION_FAILED"]);
+  assert.equal(error.message, "Topic a failed, and so did 3 more: cause");
+  const creation = error.result;
   assert.deepEqual([creation.ok, ...statuses(creation)], [false, "failed", "failed", "unknown", "failed"]);
   assert.match(creation.topics[3].error, /^not attempted/);
 });
@@ -97,7 +100,8 @@ test("a topic that a lagging broker did not show is unchanged, if it is the plac
     const replicaAssignment = topic.topic === "own" ? topic.replicaAssignment : [{ partition: 0, replicas: [1] }];
     return !(await createTopics({ topics: [{ ...topic, replicaAssignment }] }));
   };
-  assert.deepEqual(statuses(await create(client, placed(await load(client), "own", "other"))), ["unchanged", "failed"]);
+  const creation = await create(client, placed(await load(client), "own", "other"), { throwErrors: false });
+  assert.deepEqual(statuses(creation), ["unchanged", "failed"]);
 });
 
 test("cancelling a creation keeps the outcomes so far", async () => {
@@ -105,7 +109,8 @@ test("cancelling a creation keeps the outcomes so far", async () => {
   const { createTopics } = client;
   client.createTopics = (request) =>
     request.topics[0].topic === "a" ? createTopics(request) : (controller.abort(), never());
-  const creation = await create(client, placed(await load(client), "a", "b", "c"), { signal: controller.signal });
+  const options = { signal: controller.signal, throwErrors: false };
+  const creation = await create(client, placed(await load(client), "a", "b", "c"), options);
   assert.deepEqual(statuses(creation), ["created", "unknown", "failed"]);
 });
 
@@ -132,7 +137,8 @@ test("create rejects another cluster's placement, and fails a topic without part
     assert.deepEqual([error.code, error.findings[0].code], ["WRONG_CLUSTER", "WRONG_CLUSTER"]);
     return true;
   });
-  const empty = await create(own, cluster.place([{ name: "a", partitions: 0, replicationFactor: 3 }]));
+  const nothing = cluster.place([{ name: "a", partitions: 0, replicationFactor: 3 }]);
+  const empty = await create(own, nothing, { throwErrors: false });
   assert.deepEqual([empty.ok, empty.topics[0].status], [false, "failed"]);
 });
 

@@ -83,7 +83,7 @@ def test_it_only_reads_a_compliant_cluster_and_any_cluster_without_consent(shell
             return send_request(request, *arguments, **options)
 
         def altering_requests_until(status: str, *, yes: bool) -> set[str]:
-            options = {"once": True, "yes": yes, "throttle": 10**7, "max_disk_percent": 100}
+            options = {"once": True, "yes": yes, "throttle": 10**7, "max_disk_percent": 100, "raise_errors": False}
             sent.clear()
             until(status, lambda: enforce(admin, shell.folder / "enforce.journal", **rule, **options).status == status)
             return {name for name in sent if not name.startswith(READS)}

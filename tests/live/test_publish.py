@@ -14,7 +14,7 @@ from kafka.admin import KafkaAdminClient
 from records import client, write
 from shell import PODS
 
-from podstripe import kafka
+from podstripe import kafka, load
 
 TOPIC = "__podstripe_rule"
 AT = "--bootstrap-server $KAFKA"
@@ -88,8 +88,9 @@ def test_a_second_operator_keeps_the_rule_without_any_file(shell, admin):
     generate = f"kafka-reassign-partitions.sh --generate --topics-to-move-json-file move.json {AT}"
     shell(f"{generate} --broker-list 1,2,3,4,5,6 > plan.json")
     assert "ISOLATION_BROKEN" in codes(shell(f"{APPLY} plan.json --json", status=1))
-    step = kafka.apply(admin, shell.read("plan.json"), shell.folder / "python.journal", max_disk_percent=100)
-    assert (step.status, pods_of(shell, "orders")) == ("rejected", TWENTY)
+    with pytest.raises(kafka.RunFailedError, match="ISOLATION_BROKEN") as raised:
+        kafka.apply(admin, shell.read("plan.json"), shell.folder / "python.journal", max_disk_percent=100)
+    assert (raised.value.result.status, pods_of(shell, "orders")) == ("rejected", TWENTY)
 
     assert "watch brokers 4, 5, 6" in shell(f"podstripe deploy {AT} --exec 'true {{broker}}' --dry-run")
     step = kafka.deploy(admin, "true {broker}", shell.folder / "deploy.journal", dry_run=True)
@@ -113,8 +114,9 @@ def test_any_consumer_reads_the_rule_and_a_bad_record_stops_changes_until_it_is_
     def someone_else_publishes(_):
         return kafka.publish(admin, canary={"pod": "canary", "interval": 20}).status == "done"
 
-    step = kafka.publish(admin, canary={"pod": "canary", "interval": 5}, confirm=someone_else_publishes)
-    assert (step.status, kafka.load(admin).rules[0].interval) == ("rejected", 20)
+    with pytest.raises(kafka.RunFailedError, match="has published meanwhile"):
+        kafka.publish(admin, canary={"pod": "canary", "interval": 5}, confirm=someone_else_publishes)
+    assert kafka.load(admin).rules[0].interval == 20
 
     shell.plan(orders={0: [3, 2, 1]})
     producer = Producer(settings)
@@ -130,7 +132,8 @@ def test_any_consumer_reads_the_rule_and_a_bad_record_stops_changes_until_it_is_
         assert codes(shell(f"{APPLY} plan.json --json", status=1)) == {"RULE_UNKNOWN"}
         shell(f"{APPLY} plan.json --cancel")
         shell(f"{APPLY} plan.json --ignore-cluster-rule --dry-run")
-        assert kafka.publish(admin, pods=PODS, canary={"pod": "canary", "interval": 10}).status == "rejected"
+        with pytest.raises(kafka.RunFailedError, match="^rejected"):
+            kafka.publish(admin, pods=PODS, canary={"pod": "canary", "interval": 10})
         kafka.publish(admin, pods=PODS, canary={"pod": "canary", "interval": 10}, ignore_cluster_rule=True)
         assert kafka.load(admin).rules[0].interval == 10
     shell(f"podstripe publish {AT} --withdraw --yes")
@@ -211,3 +214,18 @@ def test_a_paused_holder_loses_its_lease_within_a_minute_and_then_changes_nothin
     assert [1, 2] in replicas(shell, "slow")
     shell.has_throttled = True
     shell(f"{APPLY} plan.json --cancel")
+
+
+def test_a_mark_or_a_new_interval_leaves_the_rest_of_the_rule_alone(shell):
+    at = "--bootstrap-server $KAFKA --yes"
+
+    def published():
+        return load(shell("podstripe snapshot --bootstrap-server $KAFKA")).summary.settings.published
+
+    shell(f"podstripe publish {at} --canary-interval 5")
+    (rule,) = published().rules
+    assert (rule.pod, rule.interval, rule.exempt.internal) == ("canary", 5, True)
+    (shell.folder / "pods.json").write_text(json.dumps(PODS))
+    (shell.folder / "podstripe.toml").write_text('pods = "pods.json"\ncanary-name = "canary"\ncanary-interval = 10\n')
+    shell(f"podstripe publish {at} --demoted 1")
+    assert (list(published().rules), published().demoted) == ([rule], (1,))

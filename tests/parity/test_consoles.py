@@ -39,7 +39,10 @@ def arrangements(console: KafkaUi | Redpanda | Akhq, seed: int) -> list[list[Jso
 
 def essence(result: Json) -> Json:
     """Returns a result without the fields that describe its source. Only a snapshot states that it is complete."""
-    return {key: value for key, value in result.items() if key not in ("notes", "notChecked", "overview", "clusterId")}
+    # The origin of a plan has the ids of the cluster and its topics.
+    plans = {key: result[key]["partitions"] for key in ("plan", "rollback") if key in result}
+    of_source = ("notes", "notChecked", "overview", "clusterId")
+    return {key: value for key, value in result.items() if key not in of_source} | plans
 
 
 def plans(cluster: Cluster) -> Json:

@@ -101,6 +101,6 @@ export async function create(admin, placement, options) {
   const ok = failed.length === 0;
   const result = { ok, topics, findings: step.findings, ...(throttledMillis > 0 && { throttledMillis }) };
   if (ok || throwErrors === false) return result;
-  const rest = failed.length > 1 ? ` (and ${failed.length - 1} more; see the error's result)` : "";
-  throw new ClusterError("CREATION_FAILED", `Topic ${failed[0].name}: ${failed[0].error}${rest}`, { result });
+  const rest = failed.length > 1 ? `, and so did ${failed.length - 1} more` : "";
+  throw new ClusterError("CREATION_FAILED", `Topic ${failed[0].name} failed${rest}: ${failed[0].error}`, { result });
 }

@@ -14,26 +14,25 @@ pub(crate) struct Marks {
     pub(crate) demoted: Vec<BrokerId>,
     /// The brokers that a deployment keeps from leading. They count as demoted, and no plan changes this list.
     pub(crate) suspects: Vec<BrokerId>,
+    /// The suspects against which nothing is known yet: the leader canaries that are in their soak.
+    pub(crate) on_trial: Vec<BrokerId>,
 }
 
 impl Marks {
     /// Creates the marks. A broker that is in both lists is retiring.
     pub(crate) fn new(retiring: &[BrokerId], demoted: &[BrokerId]) -> Self {
-        let mut marks = Self {
-            retiring: missing(retiring, &[]),
-            demoted: missing(demoted, retiring),
-            suspects: Vec::new(),
-        };
+        let mut marks =
+            Self { retiring: missing(retiring, &[]), demoted: missing(demoted, retiring), ..Self::default() };
         marks.retiring.sort_unstable();
         marks.demoted.sort_unstable();
         marks
     }
 
     /// Sets the brokers that a deployment keeps from leading.
-    pub(crate) fn suspecting(self, suspects: &[BrokerId]) -> Self {
-        let mut suspects = missing(suspects, &[]);
+    pub(crate) fn suspecting(self, suspects: &[BrokerId], on_trial: &[BrokerId]) -> Self {
+        let mut suspects = missing(&[suspects, on_trial].concat(), &[]);
         suspects.sort_unstable();
-        Self { suspects, ..self }
+        Self { suspects, on_trial: on_trial.into(), ..self }
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
@@ -65,13 +64,16 @@ impl Marks {
     /// Returns these marks together with others.
     pub(crate) fn with(&self, other: &Self) -> Self {
         Self::new(&[&*self.retiring, &other.retiring].concat(), &[&*self.demoted, &other.demoted].concat())
-            .suspecting(&[&*self.suspects, &other.suspects].concat())
+            .suspecting(
+                &[&*self.suspects, &other.suspects].concat(),
+                &[&*self.on_trial, &other.on_trial].concat(),
+            )
     }
 
     /// Returns the marks that the others lack.
     pub(crate) fn without(&self, other: &Self) -> Self {
         Self::new(&missing(&self.retiring, &other.retiring), &missing(&self.demoted, &other.demoted))
-            .suspecting(&self.suspects)
+            .suspecting(&self.suspects, &self.on_trial)
     }
 
     /// Returns the marks under which a plan is made and checked.
@@ -103,6 +105,6 @@ impl Marks {
 
     /// Returns both marks for each broker that a plan returns to service.
     fn restored_by(goal: &PlanGoal) -> Self {
-        Self { retiring: goal.restores.clone(), demoted: goal.restores.clone(), suspects: Vec::new() }
+        Self { retiring: goal.restores.clone(), demoted: goal.restores.clone(), ..Self::default() }
     }
 }

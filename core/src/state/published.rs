@@ -114,9 +114,10 @@ impl Published {
     }
 
     pub(crate) fn marks(&self) -> Marks {
+        let suspects: Vec<BrokerId> = self.suspects.iter().map(|it| it.broker).collect();
         let restricted = self.deployments.iter().filter(|it| it.restricted).map(|it| it.broker);
-        let suspects: Vec<BrokerId> = self.suspects.iter().map(|it| it.broker).chain(restricted).collect();
-        Marks::new(&self.drained, &self.demoted).suspecting(&suspects)
+        let on_trial: Vec<BrokerId> = restricted.filter(|id| !suspects.contains(id)).collect();
+        Marks::new(&self.drained, &self.demoted).suspecting(&suspects, &on_trial)
     }
 
     pub(crate) fn set_marks(&mut self, marks: Marks) {

@@ -40,7 +40,7 @@ const CALLS = {
   },
   // After `place`, the call uses the consumer of that read.
   create: ({ placement, ...options }) =>
-    create(admin, placement ?? placed, { ...(placement && { consumer }), ...options }),
+    create(admin, placement ?? placed, { throwErrors: false, ...(placement && { consumer }), ...options }),
   cancel: () => read(admin, { signal: AbortSignal.timeout(1) }),
 };
 const results = [];

@@ -273,8 +273,9 @@ def test_the_probe_works_over_tls_with_scram_and_names_a_missing_permission(kafk
     missing = "the probe's user needs Write on topic __podstripe_probe"
     deploy = ("deploy", "--exec", "true {broker}", "--dry-run")
     status, printed = run(*deploy, user="reader")
-    assert status == 0 and f"only replication is watched, so a build that fails clients can pass: {missing}" in printed
-    assert run(*deploy, "--probe", user="reader") == (2, f"podstripe: cannot probe: {missing}\n")
+    assert status == 1 and f"cannot probe, so a build that fails clients could pass: {missing}" in printed
+    assert "LEASE_UNAVAILABLE: pass --allow-uncoordinated" in printed
+    assert run(*deploy, "--no-probe", "--allow-uncoordinated", user="reader")[0] == 0
     (kafka.home / "application.properties").write_text(login("admin", "SCRAM-SHA-256"))
     status, printed = run("probe", "--probe-command-config", "application.properties", user="reader")
     assert status == 2 and "this user needs Create on topic __podstripe_probe" in printed

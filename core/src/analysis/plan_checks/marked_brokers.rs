@@ -142,8 +142,10 @@ pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, marks: &Marks) -> 
     }
     let (ids, count) = new_leaders(&marks.suspects, rows, topics);
     if count > 0 {
+        let creates = rows.iter().any(|row| located(topics, row).is_none());
+        let advice = if creates { "use the balanced placer, which avoids suspects" } else { END_DEPLOYMENT };
         let message = format!(
-            "{} would lead {} more, although an unfinished or failed deployment has found a risk there; {END_DEPLOYMENT}",
+            "{} would lead {} more, although an unfinished or failed deployment has found a risk there; {advice}",
             named(&ids),
             count_of("partition", count)
         );

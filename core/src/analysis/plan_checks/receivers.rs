@@ -11,8 +11,7 @@ use crate::{
 };
 
 /// The way to clear a suspect.
-pub(crate) const END_DEPLOYMENT: &str =
-    "resume, undo or cancel the deployment with its journal, or deploy another build";
+pub(crate) const END_DEPLOYMENT: &str = "resume or undo the deployment with its journal, or deploy another build; cancel it only if its build is good";
 
 /// Warns about those of them that get a replica.
 pub(super) fn unfit_receivers(

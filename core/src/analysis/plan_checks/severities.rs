@@ -7,7 +7,7 @@ use alloc::{borrow::Cow, vec::Vec};
 use super::change::{Known, Purpose};
 use crate::{
     analysis::{
-        Finding, FindingCode, Severity, Topics, located,
+        Finding, FindingCode, Judge, Severity, Topics, located,
         redundancy::{is_spread_no_worse, spans_fewer_racks},
     },
     error::Error,
@@ -98,7 +98,7 @@ impl Grader<'_> {
             (Code::RedundancyReduced, Apply(consent)) if self.rows.iter().any(|row| self.loses_rack(row)) => {
                 unless_accepted(consent.fewer_racks)
             }
-            (Code::SuspectBroker, Apply(consent)) if self.promotes(finding) => {
+            (Code::SuspectBroker, Apply(consent) | Create(consent)) if self.promotes(finding) => {
                 unless_accepted(consent.suspect_leaders)
             }
             // Nothing can restore observers afterwards, and a run moves no replica between directories.
@@ -120,12 +120,21 @@ impl Grader<'_> {
         spans_fewer_racks(judge, &missing(&now.replicas, &now.adding), row.replicas)
     }
 
-    /// Returns whether one of a finding's brokers becomes the preferred leader of an existing partition.
+    /// Returns whether one of a finding's brokers becomes a preferred leader.
+    ///
+    /// A new partition counts only if another of its replicas could lead. A running deployment takes it from its canary.
     fn promotes(&self, finding: &Finding) -> bool {
+        let Some(marks) = self.known.judge.map(Judge::marks) else { return false };
         self.rows.iter().any(|row| {
-            let leader = row.replicas.first().filter(|id| finding.brokers.contains(id));
-            leader.is_some()
-                && located(self.topics, row).is_some_and(|(_, now)| now.replicas.first() != leader)
+            let Some(leader) = row.replicas.first().filter(|id| finding.brokers.contains(id)) else {
+                return false;
+            };
+            match located(self.topics, row) {
+                Some((_, now)) => now.replicas.first() != Some(leader),
+                None => {
+                    !marks.on_trial.contains(leader) && !missing(row.replicas, &marks.suspects).is_empty()
+                }
+            }
         })
     }
 

@@ -15,7 +15,7 @@ use super::{
     request::{ActionFailure, ApplyRequest},
     result::ApplyStep,
     survey::{survey, topic_of},
-    throttles::{standing_rate, unreadable},
+    throttles::{shared_rates, standing_rate, unreadable},
 };
 use crate::{
     analysis::{
@@ -32,7 +32,7 @@ use crate::{
         saved_plan::Target,
     },
     planning::ruled_cluster::RuledCluster,
-    state::{Fact, PlacementDetails, Plan, Row, missing},
+    state::{Fact, PlacementDetails, Plan, PlanGoal, Row, missing},
     value::ToJson,
 };
 
@@ -135,7 +135,7 @@ fn validate(
         running_moves: adopted > 0,
         is_forecast: false,
     });
-    let step = ruled.judged(|judge| {
+    let mut step = ruled.judged(|judge| {
         // The default limit is for moves, so it does not apply to a plan that only creates.
         let max_percent = if moved.is_empty() { request.max_disk_percent } else { run.max_disk_percent };
         let limits = DiskLimits { capacities: request.cluster.disks.clone(), max_percent };
@@ -176,11 +176,8 @@ fn validate(
     if step.status == StepStatus::Rejected {
         return Ok(step);
     }
-    let rollback = reversed(&targets, run.cluster_id.clone());
-    let rows_back: Vec<Row<'_>> = rollback.partitions.iter().map(Target::row).collect();
-    let mut details = PlacementDetails::from(ruled.marks.undoing(&plan.goal, &Plan::of(&rows_back)));
-    details.throttle = run.chosen_throttle();
-    let rollback = rollback.with_details(&details)?;
+    step.message.extend(shared_rates(&run, observed));
+    let rollback = rollback_of(&targets, &plan.goal, ruled, &run)?;
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
         rollback: (!rows.is_empty()).then(|| rollback.to_json()),
@@ -397,6 +394,20 @@ fn summary(moved: &[&Target], new: &[&Target], adopted: usize, clears_throttles:
     parts.extend(summary_of_creations(new, Tense::Future));
     parts.extend(clears_throttles.then(|| CLEAR.into()));
     parts.join("; ")
+}
+
+/// Returns the plan that undoes a run, with the goal that restores the marks, and the throttle that was chosen.
+fn rollback_of(
+    targets: &[Target],
+    goal: &PlanGoal,
+    ruled: &RuledCluster,
+    run: &Run,
+) -> Result<SavedPlan, Error> {
+    let rollback = reversed(targets, run.cluster_id.clone());
+    let rows: Vec<Row<'_>> = rollback.partitions.iter().map(Target::row).collect();
+    let mut details = PlacementDetails::from(ruled.marks.undoing(goal, &Plan::of(&rows)));
+    details.throttle = run.chosen_throttle();
+    rollback.with_details(&details)
 }
 
 /// Returns the plan that undoes the reassignments. Partitions cannot be removed from a topic.

@@ -20,6 +20,7 @@ use super::{
 use crate::{
     analysis::{Direction, ThrottleUse},
     cluster::BrokerId,
+    error::named,
     execute::{ActionKind, ClusterAction, observed::Observed},
     state::{FOLLOWER_RATE, Fact, LEADER_RATE, THROTTLED_REPLICAS, missing},
 };
@@ -55,6 +56,19 @@ pub(super) fn standing_rate(observed: &Observed<'_>) -> Option<u64> {
     lists.find(|list| list.is_some_and(|text| text.trim() == "*"))?;
     let rates = observed.brokers.iter().flat_map(|it| SIDES.map(|side| rate(observed, it.id, side)));
     rates.flatten().flatten().filter(|rate| *rate > 0).min()
+}
+
+/// Returns a clause for the question before a run, if its default leaves a rate alone that another reassignment uses.
+pub(super) fn shared_rates(run: &Run, observed: &Observed<'_>) -> Option<String> {
+    let moves =
+        run.topics.iter().flat_map(|topic| &topic.moves).filter(|it| run.raises_throttle && it.copies());
+    let own: BTreeSet<&BrokerId> = moves.flat_map(|it| it.from.iter().chain(&it.to)).collect();
+    let moving = observed.partitions().filter(|(_, now)| now.is_moving());
+    let shared: BTreeSet<&BrokerId> = moving.flat_map(|(_, now)| &now.replicas).collect();
+    let has_rate = |id: &BrokerId| SIDES.iter().any(|side| rate(observed, *id, *side).flatten().is_some());
+    let ids: Vec<BrokerId> = own.intersection(&shared).map(|id| **id).filter(has_rate).collect();
+    (!ids.is_empty())
+        .then(|| format!("; keep the throttle that another reassignment uses on {}", named(&ids)))
 }
 
 pub(super) fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> ClusterAction {

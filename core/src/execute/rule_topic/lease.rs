@@ -30,6 +30,7 @@ const GAP_MILLIS: u64 = 5_000;
 /// Request for [`lease_step`](crate::api::lease_step).
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
 pub struct LeaseRequest {
     /// The rule topic, read just now to its end.
     pub log: RuleLog,

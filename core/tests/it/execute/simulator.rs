@@ -45,7 +45,7 @@ pub(super) struct Partition {
     /// The bytes of each new replica so far.
     copied: BTreeMap<i32, u64>,
     /// Whether the driver started the reassignment in progress.
-    is_ours: bool,
+    pub(super) is_ours: bool,
 }
 
 #[derive(Clone, Debug, Default)]

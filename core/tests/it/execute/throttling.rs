@@ -105,6 +105,7 @@ fn the_default_leaves_the_rate_of_another_reassignment_alone() {
     driver.kafka.node(1).rates = [Some(60), None];
     let (steps, highest) = run(&mut driver);
     assert_eq!((steps.last().unwrap().status, highest), (StepStatus::Done, Some(60)));
+    assert!(steps[0].message.ends_with("keep the throttle that another reassignment uses on broker 1"));
 }
 
 #[test]

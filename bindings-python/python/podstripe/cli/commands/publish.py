@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Annotated
 
+from ... import Canary, Cluster, load
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import KafkaVersion, RacksFile
 from ..framework.groups import Without, flags_of, options_of
@@ -32,7 +33,9 @@ def publish(
 
     Shows the change and asks, then writes it to the compacted topic __podstripe_rule, which it creates if necessary.
     From then on, every command finds the rule without any file, and only one apply, deploy or enforce changes the
-    cluster at a time. Pods or rules that are not given stay as they are. No partition moves.
+    cluster at a time. Pods or rules that are not given stay as they are, and so do the exemptions of a rule whose
+    interval you change with --canary-interval.
+    No partition moves.
     The topic also records retiring and demoted brokers, with or without a rule. apply does that for its own plans.
 
     \b
@@ -48,8 +51,12 @@ def publish(
     from ..reports.publish import PublishLog
 
     run, options, log = Run("publish"), session.cluster, PublishLog(session.as_json)
-    contents = ("--pods", "--rules", "--retiring", "--demoted", *flags_of(options_of(RuleOptions)).values())
-    if not withdraw:
+    of_rule, of_marks = ("--pods", *flags_of(options_of(RuleOptions)).values()), ("--retiring", "--demoted")
+    contents = (*of_rule, *of_marks)
+    if not withdraw and any(map(is_typed, of_marks)) and not any(map(is_typed, of_rule)):
+        # The settings in this folder may have an older rule than the cluster.
+        given = options.marks.arguments()
+    elif not withdraw:
         given = options.rules.arguments(run) | {"pods": run.read("pods", "--pods", options.pods, read_document)}
         given |= options.marks.arguments()
     elif flag := next(filter(is_typed, contents), None):
@@ -69,6 +76,8 @@ def publish(
     ):
         from ...kafka import publish as store
 
+        if is_typed("--canary-interval"):
+            given["canary"] = _amended(given["canary"], load(live.read(["brokers"])))
         step = store(
             live.admin,
             withdraw=withdraw,
@@ -89,3 +98,12 @@ def publish(
         log.write_review(step)
     say("nothing was changed")
     return 0 if session.dry_run else FOUND
+
+
+def _amended(canary: Canary, cluster: Cluster) -> Canary:
+    """Returns a rule with the published pod and exemptions in place of those that it lacks."""
+    published = cluster.summary.settings and cluster.summary.settings.published
+    rules = [it for it in published.rules if it.interval and canary.pod in (None, it.pod)] if published else []
+    if len(rules) != 1:
+        return canary
+    return Canary(rules[0].pod, canary.interval, canary.exempt or rules[0].exempt)

@@ -94,10 +94,13 @@ pub(super) fn run_stored(text: &str, option: &str, recorder: &mut Recorder) -> S
             let count = usize::try_from(entry["partition"].as_u64().unwrap()).unwrap() + 1;
             let simulated = kafka.topics.entry(topic["name"].as_str().unwrap().into());
             let simulated = simulated.or_insert(Topic { min_isr: 1, ..Topic::default() });
-            simulated.partitions.resize(count, Partition::new(&replicas, 10));
+            // The partitions outside the plan have no replica on a broker that it drains.
+            let target: Vec<i32> = serde_json::from_value(entry["to"].clone()).unwrap();
+            simulated.partitions.resize(count, Partition::new(&target, 10));
+            simulated.partitions[count - 1] = Partition::new(&replicas, 10);
             if entry["mark"] == "running" {
-                let target: Vec<i32> = serde_json::from_value(entry["to"].clone()).unwrap();
                 simulated.partitions[count - 1].reassign(&target);
+                simulated.partitions[count - 1].is_ours = true;
             }
         }
     }
@@ -109,6 +112,8 @@ pub(super) fn run_stored(text: &str, option: &str, recorder: &mut Recorder) -> S
     for field in ["plan", "clusterId"] {
         journal[field] = own[field].clone();
     }
+    // After a closed journal, that plan starts a new run.
+    driver.kafka.topics.retain(|name, _| name != "other" || journal["phase"] == "closed");
     driver.journal = Some(journal.to_string());
     driver.restart();
     driver.request.cancel = option == "cancel";
