@@ -16,6 +16,8 @@ from proxy import FETCH, PRODUCE, Proxy, closing_on, delaying, flipping_a_bit, o
 from records import count, write
 
 RULE = "--pods pods.json --canary-name canary --canary-interval 10 --exempt-internal-topics"
+UNCONTAINED = f"{RULE} --allow-uncontained"
+"""The rule of a deployment on the shared cluster, where Kafka has placed the internal topics on all brokers."""
 QUICK = "--warm-up 0 --latency-window 2 --min-samples 5 --slowdown-ms 500 --baseline-time 3"
 """Thresholds for tests whose subject is not latency. A JVM without a warm-up is slower."""
 INIT_PRODUCER_ID = 22
@@ -163,7 +165,7 @@ def comparison_of(step):
 
 
 def deploy(
-    shell, build, options="", status=1, program="podstripe", interrupts=lambda _: False, proxies=None, rule=RULE
+    shell, build, options="", status=1, program="podstripe", interrupts=lambda _: False, proxies=None, rule=UNCONTAINED
 ):
     """Deploys a build with an undo command. Returns the steps, the restarted brokers, and when a signal was sent.
 

@@ -15,7 +15,7 @@ from records import Writer, client, count
 
 DEPLOY = (
     "podstripe deploy --bootstrap-server $KAFKA --pods pods.json --canary-name canary --canary-interval 10 "
-    f"--exempt-internal-topics --yes --json {QUICK}"
+    f"--exempt-internal-topics --allow-uncontained --yes --json {QUICK}"
 )
 
 
@@ -25,7 +25,11 @@ def last(printed):
 
 def test_a_command_that_restarts_nothing_ends_in_a_timeout(shell):
     shell.create_isolated("orders")
-    step = last(shell(f"{DEPLOY} --exec 'true {{broker}}' --deadline 3s", status=1))
+    command = f"{DEPLOY} --exec 'true {{broker}}' --deadline 3s"
+    # Kafka has placed __consumer_offsets on all brokers.
+    rejected = last(shell(command.replace("--allow-uncontained", ""), status=1))
+    assert (rejected["status"], rejected["findings"][0]["code"]) == ("rejected", "ISOLATION_BROKEN")
+    step = last(shell(command, status=1))
     assert (step["status"], step["deployed"], step["unconfirmed"]) == ("stopped", [4], [4])
     assert step["message"] == "timed out after 3 s: no restart of broker 4 has been seen"
 

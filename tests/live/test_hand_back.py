@@ -49,7 +49,7 @@ def test_another_operator_does_not_let_a_suspect_lead(shell):
     assert suspects() == []
 
     commands = "--exec 'deploy-broker {broker}' --verify 'false {broker}'"
-    failing = f"podstripe deploy {at} {QUICK} {commands} --deadline 60s --yes"
+    failing = f"podstripe deploy {at} {QUICK} {commands} --deadline 60s --yes --allow-uncontained"
     shell(failing, status=1, meanwhile=shell.serve_restarts)
     assert (suspects(), gets_leaders()) == ([4], False)
     shell(f"podstripe deploy {at} --cancel")

@@ -92,8 +92,9 @@ def test_a_second_operator_keeps_the_rule_without_any_file(shell, admin):
         kafka.apply(admin, shell.read("plan.json"), shell.folder / "python.journal", max_disk_percent=100)
     assert (raised.value.result.status, pods_of(shell, "orders")) == ("rejected", TWENTY)
 
-    assert "watch brokers 4, 5, 6" in shell(f"podstripe deploy {AT} --exec 'true {{broker}}' --dry-run")
-    step = kafka.deploy(admin, "true {broker}", shell.folder / "deploy.journal", dry_run=True)
+    deploy = f"podstripe deploy {AT} --exec 'true {{broker}}' --dry-run --allow-uncontained"
+    assert "watch brokers 4, 5, 6" in shell(deploy)
+    step = kafka.deploy(admin, "true {broker}", shell.folder / "deploy.journal", dry_run=True, allow_uncontained=True)
     assert "watch brokers 4, 5, 6" in step.message
     assert "--canary-interval 10 the cluster" in " ".join(shell(f"podstripe config {AT}").split())
 
@@ -132,7 +133,7 @@ def test_any_consumer_reads_the_rule_and_a_bad_record_stops_changes_until_it_is_
         assert codes(shell(f"{APPLY} plan.json --json", status=1)) == {"RULE_UNKNOWN"}
         shell(f"{APPLY} plan.json --cancel")
         shell(f"{APPLY} plan.json --ignore-cluster-rule --dry-run")
-        with pytest.raises(kafka.RunFailedError, match="^rejected"):
+        with pytest.raises(kafka.RunFailedError, match=r"^rejected"):
             kafka.publish(admin, pods=PODS, canary={"pod": "canary", "interval": 10})
         kafka.publish(admin, pods=PODS, canary={"pod": "canary", "interval": 10}, ignore_cluster_rule=True)
         assert kafka.load(admin).rules[0].interval == 10
@@ -177,7 +178,9 @@ def test_enforce_gives_way_to_a_drain_does_not_refill_its_broker_and_follows_a_n
 def test_a_deployment_keeps_its_lease_while_it_restarts_the_leader_of_the_topic(shell):
     (leader,) = (it["partitions"][0]["leader"] for it in snapshot(shell)["topics"] if it["name"] == TOPIC)
     restarted = []
-    deploy = f"podstripe deploy {AT} --exec 'deploy-broker {{broker}}' --yes --json --no-probe --soak 0 --at-once 1"
+    deploy = (
+        f"podstripe deploy {AT} --exec 'deploy-broker {{broker}}' --yes --json --no-probe --soak 0 --allow-uncontained"
+    )
     with running(shell, f"{deploy} 2> deploy.err") as deployment:
         deployment.wait_for("running")
         create(shell, "late", "4:2:3")

@@ -50,7 +50,7 @@ def test_a_reassignment_in_flight_is_seen_and_its_cancellation_predicted(shell: 
         id: row.replicas for id, row in in_flight.items()
     }
     back = shell.json(f"podstripe impact rollback.json {INPUTS}", status=1)
-    assert {finding["code"] for finding in back["findings"]} == {"CANCEL_FIRST"}
+    assert {finding["code"] for finding in back["findings"]} == {"CANCEL_FIRST", "PLAN_STALE"}
 
     cancel = shell.json(f"podstripe impact plan.json --cancel {INPUTS}")
     assert (cancel["moves"]["replicaAdds"], cancel["moves"]["replicaRemoves"]) == (0, 4)

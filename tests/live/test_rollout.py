@@ -22,7 +22,9 @@ def test_no_step_of_a_rollout_takes_a_partition_under_min_isr(shell: Shell) -> N
             " --add-config min.insync.replicas=1 --bootstrap-server $KAFKA"
         )
     shell.describe()
-    rollout = shell.json(f"podstripe rollout {CLUSTER} --current describe.txt --voters {CONTROLLER}", status=1)
+    rollout = shell.json(
+        f"podstripe rollout {CLUSTER} --current describe.txt --voters {CONTROLLER} --no-strict", status=1
+    )
     # Kafka has placed __consumer_offsets on all brokers.
     assert [finding["code"] for finding in rollout["findings"]] == ["ISOLATION_BROKEN"]
     steps = [step["brokers"] for step in rollout["steps"]]

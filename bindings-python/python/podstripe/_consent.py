@@ -39,7 +39,10 @@ FOR_APPLY = _OF_ANY_RUN | {
 }
 FOR_DEPLOY = _OF_ANY_RUN | {
     "RESTART_NEEDS_DOWNTIME": _switch("allow_downtime", "to restart them anyway"),
-    "ISOLATION_BROKEN": _UNCONTAINED,
+    "ISOLATION_BROKEN": Consent(
+        "--internal-topics to isolate if it has skipped those; or --allow-uncontained to deploy anyway",
+        "internal_topics=True to isolate if it has skipped those; or allow_uncontained=True to deploy anyway",
+    ),
     "NO_ISOLATED_PARTITION": _UNCONTAINED,
     "QUORUM_IN_POD": _UNCONTAINED,
     "HAND_BACK_UNAVAILABLE": _UNCONTAINED,
