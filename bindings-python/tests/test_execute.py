@@ -8,6 +8,7 @@ from types import SimpleNamespace
 import pytest
 from kafka.errors import ClusterAuthorizationFailedError, KafkaConnectionError, PolicyViolationError
 from kafka_admins import kafka_python
+from sized_clusters import in_kafkas_format
 from test_cli import KAFKA, podstripe
 
 from podstripe import ClusterAction, InvalidRequestError, apply_step, audit, parse, save_plan
@@ -40,7 +41,7 @@ def test_a_saved_plan_is_the_plan_with_its_starting_state(planner, tmp_path):
     current = {(topic["name"], row["partition"]): row for topic in cluster["topics"] for row in topic["partitions"]}
     assert saved["clusterId"] == cluster["clusterId"]
     assert all(row["from"] == current[row["topic"], row["partition"]]["replicas"] for row in saved["partitions"])
-    assert parse(file).plan.to_reassignment_json() == parse(printed).plan.to_reassignment_json()
+    assert in_kafkas_format(parse(file).plan) == in_kafkas_format(parse(printed).plan)
     assert parse(file).notes == ()
     assert apply_step(SNAPSHOT, 0, plan=file).status == "confirm"
 

@@ -106,7 +106,8 @@ def test_every_plan_writes_the_file_of_kafka_s_tool() -> None:
     for answer in (moved, podstripe.rollback(placed(), moved), podstripe.batches(placed(), moved).batches[0]):
         written = answer.to_reassignment_json()
         assert podstripe.diff(written, answer.plan.to_json()).summary.unchanged == len(answer.plan.partitions)
-        assert written == podstripe.convert(written, "reassignment")
+        # The origin follows the text that Kafka's tool would print.
+        assert written.startswith(podstripe.convert(written, "reassignment")[:-1] + ',"podstripeOrigin":')
 
 
 def test_an_empty_plan_is_written_too() -> None:

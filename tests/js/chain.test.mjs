@@ -46,9 +46,9 @@ test("a result is read like its text, also when it is edited or passed to anothe
   const edits = [
     () => {},
     () => planned.plan.partitions.pop(),
+    () => (delete planned.plan.podstripeOrigin, delete planned.goal),
     () => (planned.plan.partitions[0].replicas[0] = 99),
     () => (planned.plan = planned.rollback),
-    () => delete planned.plan.podstripeOrigin,
   ];
   const seen = new Set();
   for (const edit of edits) {

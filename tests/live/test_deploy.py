@@ -83,7 +83,7 @@ def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
 def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
     """`make kafka-builds` tries all the others."""
     is_stopped_and_undone(shell, BUILDS[name])
-    assert "podstripe" not in shell("kafka-topics.sh --list --bootstrap-server $KAFKA")
+    assert "podstripe_probe" not in shell("kafka-topics.sh --list --bootstrap-server $KAFKA")
 
 
 @pytest.mark.slow

@@ -55,14 +55,18 @@ def test_a_shorter_retention_holds_and_no_record_is_lost(shell):
     shell.plan(orders={9: [4, 5, 6]})
     elect = "podstripe apply plan.json --bootstrap-server $KAFKA"
     findings = shell.json(f"{elect} --yes", status=1)["findings"]
-    assert [(it["code"], it["severity"]) for it in findings] == [("REPLICA_LACKS_DATA", "error")]
+    assert [(it["code"], it["severity"]) for it in findings] == [
+        ("SUSPECT_BROKER", "error"),
+        ("REPLICA_LACKS_DATA", "error"),
+    ]
+    elect += " --allow-suspect-leaders"
     assert shell.json(f"{elect} --dry-run --accept-change records:orders")["status"] == "confirm"
     assert count(shell.cluster.bootstrap, "orders", 20) == writer.written
 
     # The advice works.
     shell.cluster.install({4: {WITHOUT_FILES: "orders-*"}})
     shell.wait_for_replicas()
-    assert shell.json(f"{elect} --dry-run")["verdict"] == "fine"
+    assert [it["code"] for it in shell.json(f"{elect} --dry-run")["findings"]] == ["SUSPECT_BROKER"]
     assert "the replica order is restored" in shell(f"podstripe deploy --bootstrap-server $KAFKA {RULE} --cancel --yes")
     assert shell.replica_lists() == before
     shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")

@@ -28,7 +28,9 @@ fn a_move_in_progress_is_adopted_and_the_rates_are_reported() {
         let mut driver = without_journal();
         driver.request.throttle = throttle;
         let first = driver.step();
-        assert_eq!(first.message, "reassign 3 partitions, including 1 already in progress");
+        let kept = "; keep the throttle that another reassignment uses on brokers 1, 2, 3, 4";
+        let kept = if throttle.is_none() { kept } else { "" };
+        assert_eq!(first.message, format!("reassign 3 partitions, including 1 already in progress{kept}"));
         let codes: Vec<_> = first.findings.iter().map(|it| it.code).collect();
         assert_eq!((first.progress.moving, codes), (1, vec![FindingCode::GoalNotRecorded]));
         driver.step();

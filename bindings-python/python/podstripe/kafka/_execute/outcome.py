@@ -24,10 +24,10 @@ def failure(step: Step) -> RunFailedError:
         lines.append("pass promote=True to deploy to the other brokers, or canary_only=True to stop here")
     else:
         lines = [f"{'declined' if step.status == 'confirm' else step.status}: {step.message}"]
+    errors = [it for it in step.findings if it.severity == "error" and it.message not in step.message]
+    lines += [f"{it.code}: {it.message}" for it in errors[:MAX_REASONS]]
+    if len(errors) > MAX_REASONS:
+        lines.append(f"and {len(errors) - MAX_REASONS} more in result.findings")
     if not isinstance(step, PublishStep):
-        errors = [it for it in step.findings if it.severity == "error" and it.message not in step.message]
-        lines += [f"{it.code}: {it.message}" for it in errors[:MAX_REASONS]]
-        if len(errors) > MAX_REASONS:
-            lines.append(f"and {len(errors) - MAX_REASONS} more in result.findings")
         lines += [f"{code}: pass {it.for_library}" for code, it in consents(step).items()]
     return RunFailedError("\n".join(lines), step)
