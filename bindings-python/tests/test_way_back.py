@@ -23,6 +23,7 @@ FORMS = {
     "parsed file": lambda _, it: parse(it.plan.to_json()).plan,
     "for Kafka's tool": lambda _, it: it.to_reassignment_json(),
     "saved": lambda cluster, it: cluster.save_plan(it),
+    "parsed saved plan": lambda cluster, it: parse(cluster.save_plan(it)).plan,
     "saved plan": lambda cluster, it: cluster.save_plan(it.plan),
 }
 THROTTLES = {"throttles": [{"broker": id} for id in range(1, len(RACKS) + 1)]}

@@ -3,7 +3,6 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
-use super::PlanOrigin;
 use crate::{cluster::BrokerId, sorting::OrderBy as _};
 
 /// The target replicas of a set of partitions, in input order.
@@ -14,6 +13,10 @@ pub struct Plan {
     /// The starting state, goal and throttle of a plan that podstripe has made.
     pub origin: Option<PlanOrigin>,
 }
+
+/// The starting state, goal and throttle of a plan, as an opaque text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PlanOrigin(pub(crate) String);
 
 /// The entries of each topic of a plan, sorted by partition.
 pub(crate) type EntriesByTopic<'a> = BTreeMap<&'a str, Vec<&'a PlanEntry>>;

@@ -6,7 +6,7 @@
 use alloc::{borrow::Cow, string::String, sync::Arc, vec::Vec};
 use serde::{Deserialize, Serialize};
 
-use super::{ClusterState, PlacementDetails, Plan, PlanGoal, Start};
+use super::{ClusterState, PlacementDetails, Plan, PlanGoal, PlanOrigin, Start};
 use crate::{
     error::{Error, ErrorCode},
     sorted_map::SortedMap,
@@ -16,10 +16,6 @@ use crate::{
 /// The field of a plan that holds its origin.
 pub(crate) const PLAN_ORIGIN: &str = "podstripeOrigin";
 const VERSION: u8 = 1;
-
-/// The starting state, goal and throttle of a plan, as an opaque text.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PlanOrigin(pub(crate) String);
 
 /// Changing these types changes the format.
 #[derive(Serialize, Deserialize)]
@@ -80,6 +76,21 @@ impl PlanOrigin {
             from,
         };
         serde_json::to_string(&stored).ok().map(Self)
+    }
+
+    /// Returns the origin with the details of a saved plan, or `None` if that moves nothing and has no goal.
+    pub(crate) fn of_saved(details: &PlacementDetails) -> Option<Self> {
+        let mut start = Plan::default();
+        for it in &details.starts {
+            start.add(&it.topic, it.partition, it.replicas.clone());
+        }
+        let ids = details.starts.chunk_by(|left, right| left.topic == right.topic).filter_map(<[_]>::first);
+        let context = OriginContext {
+            topic_ids: ids.filter_map(|it| Some((&*it.topic, it.topic_id.as_deref()?))).collect(),
+            cluster_id: details.cluster_id.as_deref(),
+            throttle: details.throttle,
+        };
+        Self::new(&start, &details.goal, &context)
     }
 
     fn details(&self) -> Result<PlacementDetails, Error> {

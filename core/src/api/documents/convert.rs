@@ -10,22 +10,22 @@ use crate::{
     analysis::{PartitionCondition, listed_conditions},
     api::request::{
         declared::{Declared, Signature, fields},
-        inputs::half_from,
+        inputs::{details_of_input, half_from},
     },
     cluster::BrokerId,
     error::Error,
     formats::{
-        BrokerSetEntry, Content, Document, Format, GenerateOutput, Half, Hints, Input, Proposal, names_from,
-        read_text,
+        BrokerSetEntry, Content, Document, Format, GenerateOutput, Half, Hints, Input, Proposal, SAVED_PLAN,
+        names_from, read_text,
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES},
     setter::setter,
     spelling::Name,
     state::{
-        BrokerList, BrokerThrottle, Configs, DiskCapacity, Group, LogDirs, Origin, Plan, Quorum, Settings,
-        Snapshot, TopicFilter, TopicState, TopicWriteRates, Unknown,
+        BrokerList, BrokerThrottle, Configs, DiskCapacity, Group, LogDirs, Origin, Plan, PlanOrigin, Quorum,
+        Settings, Snapshot, TopicFilter, TopicState, TopicWriteRates, Unknown,
     },
-    value::{Note, NoteCode, Object, Value},
+    value::{Note, NoteCode, Object, Top, Value},
 };
 
 const PARSE_FIELDS: &[Declared] = fields! {
@@ -122,6 +122,12 @@ pub(crate) fn parsed(request: &ParseRequest<'_>) -> Result<Parsed, Error> {
     let mut rest =
         read_text("text", request.text, Hints { format: request.format, half: request.half, part: None })?;
     let mut document = rest.take_document();
+    if let Content::Plan(plan @ Plan { origin: None, .. }) = &mut document.content
+        && request.text.contains(SAVED_PLAN)
+    {
+        let text = Value::Text(request.text.into());
+        plan.origin = PlanOrigin::of_saved(&details_of_input(&Top::new("text", &text).field())?.0);
+    }
     if request.topics != TopicFilter::ALL {
         let field = if request.topics.topics.is_some() { "topics" } else { "internalTopics" };
         document.content = document.content.of_topics(&Name(field).to_string(), &request.topics)?;

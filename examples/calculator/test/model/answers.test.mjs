@@ -146,7 +146,7 @@ test("C5: no advice of the library names an option that the page lacks", () => {
   const phrases = [...table.matchAll(/(?<!&)\[\s*"([^"]+)",/g)].map(([, phrase]) => phrase);
   assert.ok(phrases.length > 20);
   // The page never looks for strays, generates a plan, creates topics, deploys, or reads a folder of topics.
-  const unreachable = /containsAllReplicas|rackAware|replicationFactor$|acceptChanges/;
+  const unreachable = /containsAllReplicas|rackAware|replicationFactor$|acceptChanges|allowUnseenCluster|takeOver/;
   for (const phrase of phrases.filter((own) => !unreachable.test(own))) {
     const message = phrase.startsWith("(voters")
       ? `give its voters ${phrase} no broker is a controller) or the output`

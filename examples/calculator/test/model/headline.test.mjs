@@ -59,7 +59,7 @@ test("retiring brokers warns about logs of a topic that the listing lacks", asyn
 test("the headline names the change that copies, even if a later one moves nothing", async () => {
   const fill = newChange("add", { brokers: [1] });
   const uneven = load(TEXT)
-    .after(load(TEXT).drain([1]).plan)
+    .after({ partitions: load(TEXT).drain([1]).plan.partitions })
     .toJson();
   const { headline } = await summaryOf([uneven], fill, newChange("retire", { brokers: [99] }));
   assert.match(headline, /^Change 1 reassigns \d+ partitions\.$/);
