@@ -47,6 +47,22 @@ def test_with_the_defaults_other_runs_see_a_deployment_and_its_suspect(shell):
     shell(f"podstripe can-restart 6 {at} --wait 1m")
 
 
+@pytest.mark.slow
+def test_the_records_of_a_deployment_whose_journal_is_lost_can_be_cleared(shell):
+    create_orders(shell)
+    at = "--bootstrap-server $KAFKA"
+    deploy_to_leader_canary(shell, GOOD, f"{QUICK} --leader-canary-broker 2 --soak 10m", 130, interrupts=is_soaking)
+    (shell.folder / "deploy.journal").unlink()
+
+    assert "--take-over" in shell(f"podstripe deploy {at} --cancel 2>&1", status=1)
+    assert "a deployment is unfinished" in shell(f"podstripe can-restart 6 {at}", status=1)
+    assert "SUSPECT_BROKER" in shell(f"podstripe audit {at} --fail-on never")
+
+    shell(f"podstripe deploy {at} --cancel --take-over")
+    assert "SUSPECT_BROKER" not in shell(f"podstripe audit {at} --fail-on never")
+    shell(f"podstripe can-restart 6 {at} --wait 1m")
+
+
 def test_new_topics_and_other_peoples_moves_do_not_let_the_broker_lead(shell):
     shell("kafka-topics.sh --create --topic moved --replica-assignment 1:2:3 --bootstrap-server $KAFKA")
     writer = Writer(shell.cluster.bootstrap, [("moved", 0)])

@@ -73,8 +73,13 @@ fn cancel_without_journal(request: &DeployRequest) -> DeployStep {
         let message = "the cluster has forgotten its unfinished deployments and suspects; no build or replica order was changed";
         return DeployStep { demotions, ..DeployStep::new(StepStatus::Cancelled, message) };
     }
-    let message = "this journal has no deployment to cancel; one that was started elsewhere needs its own journal. If that is \
-                   lost, set takeOver to make the cluster forget it";
+    if request.cluster.settings.published.as_ref().is_some_and(|it| !it.deployments.is_empty()) {
+        let message = "nothing was cancelled: the cluster's unfinished deployment needs its own journal. If that is lost, \
+                       set takeOver to make the cluster forget it";
+        return DeployStep::new(StepStatus::Stopped, message);
+    }
+    let message =
+        "this journal has no deployment to cancel; one that was started elsewhere needs its own journal";
     DeployStep::new(StepStatus::Cancelled, message)
 }
 

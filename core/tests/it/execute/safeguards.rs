@@ -87,9 +87,12 @@ fn without_the_journal_only_taking_over_clears_that_record() {
     deployer.reach_soak();
     (deployer.journal, deployer.request.cancel) = (None, true);
     deployer.crash();
-    for (take_over, left) in [(false, 1), (true, 0)] {
+    // The last call finds nothing left to cancel.
+    for (take_over, status, left) in
+        [(false, StepStatus::Stopped, 1), (true, StepStatus::Cancelled, 0), (false, StepStatus::Cancelled, 0)]
+    {
         deployer.request.take_over = take_over;
-        assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+        assert_eq!(deployer.finish().status, status);
         assert_eq!(deployer.rule_topic.unfinished.len(), left);
     }
 }

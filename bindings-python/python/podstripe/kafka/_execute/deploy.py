@@ -160,10 +160,9 @@ class _Driver:
             )
             self.view.deployed = peek(first=True, cancel=True).deployed
             unfinished = peek()
-            self.view.reads_rule = not unfinished.is_undoing
+            self.view.reads_rule = not (unfinished.is_undoing or self.options.get("cancel"))
             if self.options.get("cancel") and self.options["has_undo"] and not unfinished.is_undoing:
                 self._warn_of_interrupted(unfinished.unconfirmed)
-        self.view.reads_rule &= not self.options.get("cancel")
         step = self.decide(first=True)
         if (cluster := self.view.cluster) is None:
             return step
