@@ -10,7 +10,7 @@ from cluster import WITHOUT_FILES, until
 from kafka import KafkaConsumer, TopicPartition
 from kafka.admin import KafkaAdminClient
 from kafka.errors import KafkaError
-from records import Writer, count
+from records import Writer, count, write
 
 CHECKS_OFTEN = {"log.retention.check.interval.ms": "1000"}
 SHORT_RETENTION = CHECKS_OFTEN | {"log.retention.ms": "3000", "log.roll.ms": "1000"}
@@ -109,14 +109,19 @@ def test_an_undo_elects_no_replica_that_has_expired_records_of_a_compacted_topic
 
 
 @pytest.mark.slow
-def test_apply_warns_of_a_future_leader_with_a_shorter_retention(shell):
+def test_apply_rejects_a_future_leader_with_a_shorter_retention_once_there_are_records(shell):
     shell.create_striped("orders", 20)
     shell.cluster.install({5: {"log.retention.hours": "24"}})
     shell.wait_for_replicas()
     shell.plan(orders={9: [5, 6, 4]})
     shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
-    step = shell.json("podstripe apply plan.json --bootstrap-server $KAFKA --dry-run")
-    assert [(it["code"], it["brokers"]) for it in step["findings"]] == [("RETENTION_SHORTER", [5])]
+    apply = "podstripe apply plan.json --bootstrap-server $KAFKA --dry-run"
+    assert [(it["code"], it["brokers"]) for it in shell.json(apply)["findings"]] == [("RETENTION_SHORTER", [5])]
+
+    write(shell.cluster.bootstrap, "orders", 20, 10)
+    findings = shell.json(apply, status=1)["findings"]
+    assert [(it["code"], it["severity"]) for it in findings] == [("RETENTION_SHORTER", "error")]
+    assert shell.json(f"{apply} --accept-change records:orders")["findings"] == []
 
 
 @pytest.mark.slow
@@ -162,7 +167,7 @@ def test_lost_records_of_a_compacted_topic_are_noticed_although_its_first_segmen
     assert (comparison_of(steps[-1])["held"], restarted) == (["records:prices"], [4])
     shell.plan(prices={9: [4, 5, 6]})
     findings = shell.json("podstripe apply plan.json --bootstrap-server $KAFKA --dry-run", status=1)["findings"]
-    assert [(it["code"], it["severity"]) for it in findings] == [("REPLICA_LACKS_DATA", "error")]
+    assert {it["code"]: it["severity"] for it in findings} == {"SUSPECT_BROKER": "error", "REPLICA_LACKS_DATA": "error"}
     deploy(shell, build, "--cancel", 0)
 
 

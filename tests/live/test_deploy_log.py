@@ -3,10 +3,10 @@
 import re
 
 import pytest
-from builds import QUICK, RULE
+from builds import QUICK, UNCONTAINED
 
 COMMANDS = "--exec 'deploy-broker {broker} new' --undo 'deploy-broker {broker}'"
-DEPLOY = f"podstripe deploy --bootstrap-server $KAFKA {RULE} {COMMANDS} --yes {QUICK} --soak 20s"
+DEPLOY = f"podstripe deploy --bootstrap-server $KAFKA {UNCONTAINED} {COMMANDS} --yes {QUICK} --soak 20s"
 
 pytestmark = pytest.mark.slow
 

@@ -31,7 +31,8 @@ def partitions(box):
 
 
 def assignment(box):
-    return {key: row.replicas for key, row in partitions(box).items()}
+    """Returns the replica lists, except that of the topic that the first drain creates."""
+    return {key: row.replicas for key, row in partitions(box).items() if key[0] != "__podstripe_rule"}
 
 
 def replicas(box):
@@ -174,7 +175,7 @@ def test_the_guide(tmp_path):
     start = {}
     steps = {
         "podstripe audit": Step(before=lambda box: start.update(assignment(box))),
-        "apply plan.json --throttle": Step(after=reaches(lambda box: not replicas(box)[3])),
+        "apply plan.json\n": Step(after=reaches(lambda box: not replicas(box)[3] and is_recorded(box, 3))),
         "trial.json": Step(changes={"1m": "10s"}, after=prints("writes")),
         "--cancel": Step(before=crash_during_the_plan, after=reaches(lambda box: not is_moving(box))),
         "plan.rollback.json": Step(
