@@ -72,7 +72,10 @@ def test_an_adopted_move_to_a_failed_directory_ends_with_its_cause(shell: Shell)
         listing = "kafka-log-dirs.sh --describe --broker-list 1 --bootstrap-server $KAFKA"
         until("the directory has failed", lambda: "KafkaStorageException" in shell(listing))
         first, *_, last = apply(shell, "plan.json --max-wait 5s", status=1)
-        assert first["message"] == "reassign 1 partition, including 1 already in progress"
+        assert first["message"] == (
+            "reassign 1 partition, including 1 already in progress; "
+            "keep the throttle that another reassignment uses on brokers 1, 2, 3"
+        )
         assert f"gave up waiting: doomed-0: log directory {directory} of broker 1 has failed" in last["message"]
         # Kafka's tool has set the rates.
         assert codes(last, "warning") == ["THROTTLE_LEFT_BEHIND"]

@@ -166,7 +166,10 @@ def test_enforce_gives_way_to_a_drain_does_not_refill_its_broker_and_follows_a_n
             assert "the lease is held by" in refusal and "for apply (reassign 2 partitions), since 20" in refusal
             assert replicas(shell, "late") == [[1, 2], [1, 2]]
         # The drain was killed, and its journal need not wait for its lease to expire.
-        assert "the lease is held" not in shell(f"{drain} 100MB 2>&1")
+        resumed = shell(f"{drain} 100MB 2>&1", status=1)
+        # The plan leaves Kafka's internal topics on the broker.
+        assert "2 of 2 partitions reached the target, but replicas remain on broker 4" in resumed
+        assert "the lease is held" not in resumed
         until("late follows the rule", lambda: sorted(replicas(shell, "late")[1]) == [5, 6])
         shell(f"{publish} --canary-interval 2 --exempt-topic late")
         until("late follows the new rule", lambda: pods_of(shell, "late") == ["stable"] * 2)
