@@ -43,7 +43,7 @@ def test_a_rolling_upgrade_completes_and_the_cluster_is_usable_halfway(old, tmp_
     with closing(Release(old, "kraft", tmp_path, classes)) as kafka:
         kafka.start()
         kafka.install(NEWEST)
-        options = ("--exec", "touch restart.{broker}", "--soak", "30s", "--probe")
+        options = ("--exec", "touch restart.{broker}", "--soak", "30s", "--allow-uncontained")
         assert deploy(kafka, *options, "--canary-only", restart=kafka.restart)["deployed"] == [3, 4, 5]
 
         # Requests for any broker reach either release, whichever the client started from.
@@ -55,7 +55,7 @@ def test_a_rolling_upgrade_completes_and_the_cluster_is_usable_halfway(old, tmp_
         for node, replicas in ((4, [5, 1]), (1, [3, 2])):
             plan = {"version": 1, "partitions": [{"topic": "payments", "partition": 0, "replicas": replicas}]}
             (tmp_path / f"{node}.json").write_text(json.dumps(plan))
-            limits = ("--throttle", "10MB", "--max-disk-percent", 100, "--kafka-version", old)
+            limits = ("--throttle", "10MB", "--max-disk-percent", 100, "--kafka-version", old, "--allow-fewer-racks")
             ended = kafka.run("apply", f"{node}.json", "--yes", *limits, server=kafka.address("PLAIN", node))
             assert ended.returncode == 0, ended.stdout + ended.stderr
 
@@ -74,7 +74,8 @@ def test_a_build_that_stops_the_quorum_needs_consent_and_is_undone(is_automatic,
         options = ("--exec", "touch restart.{broker}", "--warm-up", "0", "--latency-window", "3")
         undo, undone = ("--undo", "touch restart.{broker}"), []
         rejected = deploy(kafka, *options, restart=kafka.restart, status=1)
-        assert [row["code"] for row in rejected["findings"] if row["severity"] == "error"] == ["QUORUM_IN_POD"]
+        errors = {row["code"] for row in rejected["findings"] if row["severity"] == "error"}
+        assert errors == {"QUORUM_IN_POD", "ISOLATION_BROKEN"}
 
         def kill_the_pod():
             for node in (2, 3):

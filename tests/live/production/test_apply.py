@@ -63,7 +63,9 @@ def topic(kafka):
 def arguments(kafka, topic, *options):
     # The test machine's own disk may be nearly full.
     limit = ("--max-disk-percent", "100") if kafka.version > "3.3" else ()
-    return ["apply", f"{topic}.json", "--yes", "--json", "--max-moves-per-broker", "2", *limit, *options]
+    # The brokers of TO share a rack.
+    options = ("--max-moves-per-broker", "2", "--allow-fewer-racks", *limit, *options)
+    return ["apply", f"{topic}.json", "--yes", "--json", *options]
 
 
 def apply(kafka, topic, *options, status=0):

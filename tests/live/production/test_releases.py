@@ -271,7 +271,7 @@ def test_the_probe_works_over_tls_with_scram_and_names_a_missing_permission(kafk
     assert (status, printed.splitlines()[-1]) == (0, "good: brokers 3, 4, 5 passed the probe")
     until("the topic is deleted", lambda: kafka.admin.list_topics(timeout=30).topics.keys() == TOPICS.keys())
     missing = "the probe's user needs Write on topic __podstripe_probe"
-    deploy = ("deploy", "--exec", "true {broker}", "--dry-run")
+    deploy = ("deploy", "--exec", "true {broker}", "--dry-run", "--allow-uncontained")
     status, printed = run(*deploy, user="reader")
     assert status == 1 and f"cannot probe, so a build that fails clients could pass: {missing}" in printed
     assert "LEASE_UNAVAILABLE: pass --allow-uncoordinated" in printed
