@@ -3,9 +3,11 @@
 use podstripe::{
     analysis::FindingCode,
     execute::{ActionKind, StepStatus},
+    formats::{Content, read_document},
 };
 
 use super::deployer::Deployer;
+use crate::support::files;
 
 type Change = fn(&mut Deployer);
 
@@ -87,6 +89,15 @@ fn without_the_journal_only_taking_over_clears_that_record() {
     deployer.reach_soak();
     (deployer.journal, deployer.request.cancel) = (None, true);
     deployer.crash();
+    // The simulated snapshots lack the rule topic, so a stored one supplies the record.
+    deployer.distort = |it| {
+        let text = files::read("tests/compat/snapshot-6.json");
+        let Content::Snapshot(stored) = read_document("", &text, None, None).unwrap().content else {
+            panic!()
+        };
+        it.request.cluster.settings.published =
+            stored.settings.published.filter(|_| !it.rule_topic.unfinished.is_empty());
+    };
     // The last call finds nothing left to cancel.
     for (take_over, status, left) in
         [(false, StepStatus::Stopped, 1), (true, StepStatus::Cancelled, 0), (false, StepStatus::Cancelled, 0)]
