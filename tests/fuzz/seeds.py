@@ -61,6 +61,17 @@ REQUESTS = {
         },
         "given": {"brokers": BROKERS, "topics": [TOPIC], "brokerOrder": "given", "seed": 7},
     },
+    "canRestart": {
+        "all": {
+            "brokers": BROKERS,
+            "current": CURRENT,
+            "broker": 1,
+            "minInsyncReplicas": 1,
+            "margin": 1,
+            "allowDowntime": True,
+        },
+        "plain": {"brokers": BROKERS, "current": CURRENT, "broker": 2},
+    },
     "readBrokers": {
         "maps": [json.dumps(BROKERS), {"racks": '{"1":"a"}', "pods": '{"x":[1,2]}'}],
         "table": ["ID HOST PORT RACK STATE ENDPOINT_TYPE\n1 k 9092 a unfenced broker\n"],
