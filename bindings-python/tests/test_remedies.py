@@ -70,6 +70,17 @@ def test_the_advice_to_finish_a_drain_names_the_rack_that_it_loses(topics, retir
     assert message.endswith("a drain loses a rack, unless you first add as many brokers in rack c") == loses_rack
 
 
+@pytest.mark.parametrize(("lagging", "is_advised"), [(3, False), (4, True)])
+def test_a_lower_replication_factor_is_not_advised_while_it_would_lose_a_rack(lagging, is_advised):
+    cluster = cluster_of("abcabc", {"t": [([1, 2, 3, 4], MB), ([4, 5, 6], MB), ([2, 3, 1], MB)]})
+    cluster = edited(cluster, lambda it: it["topics"][0]["partitions"][0]["isr"].remove(lagging))
+    mixed = cause(cluster.audit(), "REPLICATION_FACTOR")
+    assert (mixed.remedy is not None, "would lose a rack" in mixed.message) == (is_advised, not is_advised)
+    assert (
+        apply_step(cluster, 0, plan=cluster.change_replication_factor(3), first=True).status == "confirm"
+    ) == is_advised
+
+
 def test_a_misplaced_topic_does_not_keep_a_full_disk_from_its_rebalance():
     cluster = load(doubting(4, "too full"), pods=PODS, canary=Canary("canary", 4))
     audit = cluster.audit()

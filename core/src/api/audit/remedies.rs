@@ -7,7 +7,10 @@ use alloc::{collections::BTreeSet, format, string::String, sync::Arc, vec::Vec};
 
 use super::current::AuditOptions;
 use crate::{
-    analysis::{Audit, Cache, Cause, CurrentUse, Finding, FindingCode, Ledger, Relief, Remedy, Severity},
+    analysis::{
+        Audit, Cache, Cause, CurrentUse, Finding, FindingCode, Ledger, Relief, Remedy, Severity,
+        spans_fewer_racks,
+    },
     api::{model::cluster::ClusterModel, options::PlanOptions, reassign::planners::Task},
     error::{Error, joined},
     reassign::{Goal, PlanInput, Reassigned, sample},
@@ -175,6 +178,16 @@ impl ClusterModel<'_> {
         let (model, is_complete) =
             if is_small { (self.borrowed(), true) } else { self.sampled(&task, options)? };
         let planned = model.accepted_plan(&task)?;
+        // A lower factor drops lagging, retiring and suspect replicas first, even the only one in a rack.
+        if remedy.replication_factor.is_some()
+            && self.cluster.judged(|judge| {
+                Ok(planned.moves.iter().any(|it| spans_fewer_racks(judge, &it.before, &it.after)))
+            })?
+        {
+            return Err(Obstacle(
+                "a partition would lose a rack, because its only replica there is not healthy".into(),
+            ));
+        }
         let before = model.inspect(options)?;
         let after = model.projected(&planned.plan, &planned.details()).inspect(options)?;
         let is_new = |it: &&Finding| {
