@@ -198,7 +198,8 @@ def test_a_lost_connection_leaves_a_run_that_resumes_without_a_source_broker(kaf
     assert message.startswith(("lost the connection", "the cluster did not respond")) and "to resume" in message
     assert apply(kafka, topic, "--throttle", "20MB", "--timeout", "90")[-1]["status"] == "done"
     assert throttles(kafka, topic) == before
-    assert apply(kafka, f"{topic}.rollback")[-1]["status"] == "done"
+    # The rollback has the throttle with which the run began.
+    assert apply(kafka, f"{topic}.rollback", "--throttle", "20MB")[-1]["status"] == "done"
     kafka.processes[4].terminate()
     kafka.processes[4].wait()
     assert apply(kafka, topic, "--throttle", "20MB", "--timeout", "90")[-1]["status"] == "done"
