@@ -206,7 +206,7 @@ def test_a_plan_with_the_same_name_keeps_the_earlier_rollback(gives_way, kept, t
 def test_the_records_of_a_goal_are_those_after_the_question():
     asked, later = (SimpleNamespace(status="confirm", records=[name], plan=None) for name in ("suspect", "cleared"))
     vars(asked).update(rollback=None, journal=None, creations=[], progress=None)
-    driver = _Driver(Mock(), None, Mock(), {}, Mock(), print, dry_run=False, keeps_rollbacks=True)
+    driver = _Driver(Mock(), None, Mock(), {}, Mock(), print, dry_run=False)
     driver._decide = Mock(return_value=later)
     driver.confirm(asked, lambda _: True)
     driver.lease.write.assert_called_once_with(["cleared"])

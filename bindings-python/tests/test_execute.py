@@ -65,6 +65,19 @@ def test_no_plan_is_saved_if_the_goal_is_unreachable(tmp_path):
     assert "was not written" in ended.err
 
 
+@pytest.mark.parametrize(
+    ("line", "code"),
+    [(["change-replication-factor", "--replication-factor", 7], 1), (["drain", "--broker-list", 99], 2)],
+    ids=["unreachable", "bad input"],
+)
+def test_a_planner_that_fails_leaves_no_earlier_plan_to_apply(line, code, tmp_path):
+    file = tmp_path / "plan.json"
+    assert podstripe("drain", "--broker-list", 1, "--snapshot", SNAPSHOT, "--save", file).code in (0, 1)
+    earlier = file.read_text()
+    ended = podstripe(*line, "--snapshot", SNAPSHOT, "--save", file)
+    assert (ended.code, file.exists(), (tmp_path / "plan.1.json").read_text()) == (code, False, earlier)
+
+
 def test_the_output_of_generate_is_a_plan_with_its_starting_state():
     printed = parse(KAFKA / "generate.txt")
     rows = json.loads(save_plan(None, KAFKA / "generate.txt"))["partitions"]

@@ -133,6 +133,11 @@ const PHRASES: &[[&str; 3]] = &[
         "or pass allow_unseen_cluster=True to undo",
         "or pass --yes to undo",
     ],
+    [
+        "Give an undo command, or set allowSuspectLeaders if",
+        "Pass undo, or allow_suspect_leaders=True if",
+        "Pass --undo, or --allow-suspect-leaders if",
+    ],
     ["use the balanced placer, which", "place with balance=True, which", "place with --balance, which"],
     ["set takeOver to make", "pass take_over=True to make", "pass --take-over to make"],
     ["run balanceLeaders first", "run balance_leaders first", "run balance-leaders first"],

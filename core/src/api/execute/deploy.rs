@@ -88,6 +88,8 @@ const SAFEGUARDS: &[Declared] = fields! {
     address: "text",
     /// Whether an undo may start although the cluster cannot be read, and the journal has not recorded `address`.
     allow_unseen_cluster: "flag",
+    /// With `cancel` and no undo command, whether brokers may lead again although their build has failed or is in doubt.
+    allow_suspect_leaders: "flag",
     /// With `cancel` and no journal, whether to clear the cluster's records of all deployments and suspects.
     take_over: "flag",
 };
@@ -183,6 +185,7 @@ impl DeployRequest {
                 rule_topic_problem: text("ruleTopicProblem", "a reason")?,
                 address: text("address", "the bootstrap servers")?,
                 allow_unseen_cluster: object.flag_or("allowUnseenCluster", false)?,
+                allow_suspect_leaders: object.flag_or("allowSuspectLeaders", false)?,
                 take_over: object.flag_or("takeOver", false)?,
             })
         })

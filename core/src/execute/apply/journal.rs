@@ -115,6 +115,9 @@ pub(super) struct SavedRate {
     pub(super) before: Option<u64>,
     /// Every value that the run has set.
     pub(super) ours: Vec<u64>,
+    /// Whether `before` belongs to another reassignment, and so is restored only while that one runs.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub(super) is_borrowed: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -198,7 +201,7 @@ pub(super) enum Mark {
 impl Run {
     /// Sets the oldest version that holds the run, so that older releases can resume as many runs as possible.
     pub(super) fn set_version(&mut self) {
-        self.podstripe_apply = if self.raises_throttle {
+        self.podstripe_apply = if self.raises_throttle || self.rates.iter().any(|it| it.is_borrowed) {
             VERSION
         } else if !self.accepted.is_empty() {
             5

@@ -3,7 +3,8 @@
 //! Kafka throttles a copy only if the brokers have a rate and the topic lists the replica. The run adds a move's entries
 //! just before it starts and removes them when it ends, so the lists stay short and finished partitions recover at full
 //! speed. Entries and rates that someone else sets in the meantime are kept. A broker has one rate for all reassignments, so
-//! the default throttle also keeps a rate that someone else's reassignment uses.
+//! the default throttle also keeps a rate that someone else's reassignment uses. A chosen throttle replaces that rate, and
+//! does not bring it back once that reassignment has ended.
 
 use alloc::{
     collections::BTreeSet,
@@ -58,6 +59,19 @@ pub(super) fn standing_rate(observed: &Observed<'_>) -> Option<u64> {
     rates.flatten().flatten().filter(|rate| *rate > 0).min()
 }
 
+/// Returns whether a partition outside the plan is being reassigned under a throttle.
+///
+/// Its run keeps all its rates until it ends, including those of the brokers that it is not using at the moment.
+fn has_other_run(topics: &[TopicRun], observed: &Observed<'_>) -> bool {
+    observed.partitions().filter(|(_, now)| now.is_moving()).any(|(topic, now)| {
+        let prefix = format!("{}:", now.partition);
+        let is_listed = |list: &str| list.split(',').any(|entry| entry.trim().starts_with(&prefix));
+        let mut own = topics.iter().filter(|it| it.name == topic.name).flat_map(|it| &it.moves);
+        !own.any(|it| it.partition == now.partition)
+            && THROTTLED_REPLICAS.iter().filter_map(|name| topic.config(name)).any(is_listed)
+    })
+}
+
 /// Returns a clause for the question before a run, if its default leaves a rate alone that another reassignment uses.
 pub(super) fn shared_rates(run: &Run, observed: &Observed<'_>) -> Option<String> {
     let moves =
@@ -66,7 +80,9 @@ pub(super) fn shared_rates(run: &Run, observed: &Observed<'_>) -> Option<String>
     let moving = observed.partitions().filter(|(_, now)| now.is_moving());
     let shared: BTreeSet<&BrokerId> = moving.flat_map(|(_, now)| &now.replicas).collect();
     let has_rate = |id: &BrokerId| SIDES.iter().any(|side| rate(observed, *id, *side).flatten().is_some());
-    let ids: Vec<BrokerId> = own.intersection(&shared).map(|id| **id).filter(has_rate).collect();
+    let has_other_run = has_other_run(&run.topics, observed);
+    let own = own.into_iter().filter(|id| has_other_run || shared.contains(id));
+    let ids: Vec<BrokerId> = own.copied().filter(has_rate).collect();
     (!ids.is_empty())
         .then(|| format!("; keep the throttle that another reassignment uses on {}", named(&ids)))
 }
@@ -87,16 +103,19 @@ pub(super) fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> Clus
 
 /// Sets the rates of the throttled brokers, except those that are down, and saves the values that they replace.
 fn set_rates(
-    saved: &mut Vec<SavedRate>,
+    run: &mut Run,
     observed: &Observed<'_>,
     throttled: &Throttled,
-    base: u64,
+    has_other_run: bool,
 ) -> Vec<ClusterAction> {
-    let mut actions = Vec::new();
+    let Some(base) = run.throttle else { return Vec::new() };
+    let is_shared = |broker| throttled.shared.contains(&broker) || run.raises_throttle && has_other_run;
+    let (saved, mut actions) = (&mut run.rates, Vec::new());
     for (broker, side) in throttled.brokers.iter().flat_map(|id| SIDES.map(|side| (*id, side))) {
         let Some(now) = rate(observed, broker, side) else { continue };
         let at = saved.iter().position(|it| (it.broker, it.side) == (broker, side)).unwrap_or_else(|| {
-            saved.push(SavedRate { broker, side, before: now, ours: Vec::new() });
+            let is_borrowed = now.is_some() && has_other_run && standing_rate(observed).is_none();
+            saved.push(SavedRate { broker, side, before: now, ours: Vec::new(), is_borrowed });
             saved.len() - 1
         });
         let Some(entry) = saved.get_mut(at) else { continue };
@@ -105,7 +124,7 @@ fn set_rates(
             None => entry.before = None,
             // Someone has changed the rate during the run, perhaps to relieve the broker.
             Some(rate) if now != entry.before && !entry.ours.contains(&rate) => continue,
-            Some(_) if entry.ours.is_empty() && throttled.shared.contains(&broker) => continue,
+            Some(_) if entry.ours.is_empty() && is_shared(broker) => continue,
             Some(_) => {}
         }
         let direction = if side == Side::Leader { Direction::Out } else { Direction::In };
@@ -121,12 +140,13 @@ fn set_rates(
 }
 
 /// Restores the rates that still have a value set by the run.
-fn restore_rates(saved: &[SavedRate], observed: &Observed<'_>) -> Vec<ClusterAction> {
-    let is_ours = |entry: &&SavedRate| {
-        let now = rate(observed, entry.broker, entry.side).flatten();
-        now != entry.before && now.is_some_and(|rate| entry.ours.contains(&rate))
+fn restore_rates(saved: &[SavedRate], observed: &Observed<'_>, has_other_run: bool) -> Vec<ClusterAction> {
+    let restore = |entry: &SavedRate| {
+        let now = rate(observed, entry.broker, entry.side).flatten()?;
+        let before = entry.before.filter(|_| has_other_run || !entry.is_borrowed);
+        (Some(now) != before && entry.ours.contains(&now)).then(|| set_rate(entry.broker, entry.side, before))
     };
-    saved.iter().filter(is_ours).map(|entry| set_rate(entry.broker, entry.side, entry.before)).collect()
+    saved.iter().filter_map(restore).collect()
 }
 
 /// Forgets the rates that are known to be restored. The others belong to brokers that are down.
@@ -254,15 +274,15 @@ impl Throttled {
         observed: &Observed<'_>,
         is_over: bool,
     ) -> Vec<ClusterAction> {
-        let rates = run.throttle.map(|rate| set_rates(&mut run.rates, observed, self, rate));
-        let mut actions = rates.unwrap_or_default();
+        let has_other_run = has_other_run(topics, observed);
+        let mut actions = set_rates(run, observed, self, has_other_run);
         for topic in topics {
             let range = self.partitions.range((topic.name.clone(), 0)..=(topic.name.clone(), i32::MAX));
             let active: BTreeSet<i32> = range.map(|(_, partition)| *partition).collect();
             update_lists(topic, observed, |partition| active.contains(&partition), &mut actions);
         }
         if is_over {
-            actions.extend(restore_rates(&run.rates, observed));
+            actions.extend(restore_rates(&run.rates, observed, has_other_run));
         }
         actions
     }

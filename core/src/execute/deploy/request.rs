@@ -112,6 +112,8 @@ pub struct DeployRequest {
     pub address: Option<String>,
     /// Whether an undo may start although the cluster cannot be read, and the journal has not recorded `address`.
     pub allow_unseen_cluster: bool,
+    /// With `cancel` and no undo command, whether brokers may lead again although their build has failed or is in doubt.
+    pub allow_suspect_leaders: bool,
     /// With `cancel` and no journal, whether to clear the cluster's records of all deployments and suspects.
     pub take_over: bool,
 }
@@ -168,6 +170,7 @@ impl DeployRequest {
             rule_topic_problem: None,
             address: None,
             allow_unseen_cluster: false,
+            allow_suspect_leaders: false,
             take_over: false,
         }
     }

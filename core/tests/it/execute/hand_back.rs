@@ -94,8 +94,18 @@ fn a_failure_without_an_undo_hands_back_and_names_what_it_could_not_help() {
     assert_eq!((mixed.leader, mixed.replicas.as_slice()), (Some(1), &[1, 4, 5][..]));
     assert_eq!(deployer.rule_topic.suspects, [4, 5, 6].into());
 
-    // Cancelling restores the order, and leaves the election to Kafka.
+    // Without an undo, the failed build would lead again.
     deployer.request.cancel = true;
+    let step = deployer.finish();
+    assert!(
+        step.message.starts_with("nothing was cancelled: brokers 4, 5, 6 may run a bad build"),
+        "{step:?}"
+    );
+    assert_eq!((step.status, &deployer.rule_topic.suspects), (StepStatus::Rejected, &[4, 5, 6].into()));
+    assert_eq!(deployer.kafka.topics["t"].partitions[6].replicas, [1, 4, 5]);
+
+    // With consent, cancelling restores the order, and leaves the election to Kafka.
+    deployer.request.allow_suspect_leaders = true;
     assert_eq!(deployer.finish().status, StepStatus::Cancelled);
     let mixed = &deployer.kafka.topics["t"].partitions[6];
     assert_eq!((mixed.leader, mixed.replicas.as_slice()), (Some(1), &[4, 5, 1][..]));
@@ -146,6 +156,7 @@ fn cancelling_again_clears_the_suspects_if_that_could_not_be_written() {
     for has_undo in [false, true] {
         let mut deployer = failed();
         (deployer.request.cancel, deployer.request.has_undo) = (true, has_undo);
+        deployer.request.allow_suspect_leaders = !has_undo;
         for is_down in [true, false] {
             deployer.rule_topic.is_down = is_down;
             assert_eq!(deployer.finish().status, StepStatus::Cancelled);

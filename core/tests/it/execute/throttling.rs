@@ -108,6 +108,42 @@ fn the_default_leaves_the_rate_of_another_reassignment_alone() {
     assert!(steps[0].message.ends_with("keep the throttle that another reassignment uses on broker 1"));
 }
 
+/// Returns a run beside a throttled one, which is moving on other brokers now but still has its rate on broker 1.
+fn beside_another_run() -> Driver {
+    let mut driver = moving(10_000, 0);
+    driver.kafka = driver.kafka.with("u", &[&[5]], 1 << 30);
+    let other = driver.kafka.topic("u");
+    other.partitions[0].reassign(&[6]);
+    other.lists = ["0:5".into(), "0:6".into()];
+    for id in [1, 5, 6] {
+        driver.kafka.node(id).rates = [Some(60); 2];
+    }
+    driver
+}
+
+#[test]
+fn the_default_also_keeps_the_rates_that_another_run_is_not_using_now() {
+    let (steps, highest) = run(&mut beside_another_run());
+    assert_eq!((steps.last().unwrap().status, highest), (StepStatus::Done, Some(60)));
+}
+
+#[test]
+fn a_chosen_throttle_brings_back_the_rate_of_another_run_only_while_that_runs() {
+    for (other_ends, left) in [(false, Some(60)), (true, None)] {
+        let mut driver = beside_another_run();
+        driver.request.throttle = Some(200);
+        driver.steps(3);
+        assert_eq!(driver.kafka.nodes[&1].rates, [Some(200); 2]);
+        assert!(driver.journal.as_ref().unwrap().contains(r#""podstripeApply":6"#));
+        if other_ends {
+            let other = driver.kafka.topic("u");
+            other.partitions[0].cancel();
+            other.lists = Default::default();
+        }
+        assert_eq!((driver.finish().status, driver.kafka.nodes[&1].rates), (StepStatus::Done, [left; 2]));
+    }
+}
+
 #[test]
 fn the_default_keeps_to_a_standing_limit_but_not_to_a_leftover() {
     for (list, rate, expected) in [("*", 60, 60), ("*", 900, 100), ("1:1", 60, 100)] {

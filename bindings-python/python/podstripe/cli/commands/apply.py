@@ -11,7 +11,7 @@ import typer
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import MeasureWrites
 from ..framework.options import LIMITS, argument, file, number, option, seconds
-from ..framework.session import AcceptLosses, AllowFewerRacks, IgnoreClusterRule, Session, TakeOver, changing, resumable
+from ..framework.session import (AcceptLosses, AllowFewerRacks, AllowSuspectLeaders, IgnoreClusterRule, Session, TakeOver, changing, resumable)
 from ..framework.shared import RunThrottle, throttle_arguments
 from ..framework.topic_configs import TopicConfig, configs_of
 from ..io.files import STANDARD_INPUT, name_of, read_text
@@ -67,9 +67,7 @@ def apply(
         bool, option("--allow-blocked-writes", "Let moves block acks=all writes while they copy.")
     ] = False,
     allow_fewer_racks: AllowFewerRacks = False,
-    allow_suspect_leaders: Annotated[
-        bool, option("--allow-suspect-leaders", "Let a broker lead that a deployment has put in doubt.")
-    ] = False,
+    allow_suspect_leaders: AllowSuspectLeaders = False,
     accept_changes: AcceptLosses = None,
     clear_throttles: Annotated[
         bool,

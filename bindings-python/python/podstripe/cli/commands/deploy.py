@@ -11,7 +11,7 @@ from ..framework.groups import Without
 from ..framework.marks import MarkOptions
 from ..framework.options import PROBE, file, number, option, seconds
 from ..framework.probe_options import ProbeOptions, naming_thresholds
-from ..framework.session import IgnoreClusterRule, Session, TakeOver, changing, resumable
+from ..framework.session import AllowSuspectLeaders, IgnoreClusterRule, Session, TakeOver, changing, resumable
 from ..framework.shared import Voters
 from ..io.paused import DEPLOY_JOURNAL
 from ..layout.listing import ids
@@ -59,6 +59,7 @@ def deploy(
     cancel: Annotated[
         bool, option("--cancel", "End the deployment, run --undo if given, and restore the replica order.")
     ] = False,
+    allow_suspect_leaders: AllowSuspectLeaders = False,
     journal: Annotated[Path, file("--journal", "State of the deployment.")] = DEPLOY_JOURNAL,
     at_once: Annotated[int | None, number("--at-once", "Maximum brokers per step. [default: 1]")] = None,
     margin: Margin = None,
@@ -154,6 +155,7 @@ def deploy(
             deadline_seconds=deadline_seconds,
             retry=retry,
             cancel=cancel,
+            allow_suspect_leaders=allow_suspect_leaders,
             at_once=at_once,
             margin=margin,
             pod_order=pod_order,

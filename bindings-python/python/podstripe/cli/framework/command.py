@@ -20,7 +20,7 @@ from ... import Placement
 from ..._clients import EXPORT_WARNING
 from ..errors import FOUND, exit_code, only_one_of
 from ..io.files import check_standard_input
-from ..io.output import check_outputs, choose_colours, written_to
+from ..io.output import check_outputs, choose_colours, set_aside, written_to
 from ..io.settings import config_file, is_typed
 from ..layout.page import BLANK, Page, Tone, open_page, say, write_bytes, write_piece
 from ..layout.progress import working
@@ -146,12 +146,17 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
                 flag_of(each): path for each, path in files.items() if declaration(each).rich_help_panel == OUTPUT
             }
             check_outputs(dict(sorted(outputs.items())), [*inputs, config_file()])
-            check_standard_input(*inputs)
-            with working(run.name) as run.progress, run.naming_inputs():
-                result = call(function, values, run)
             with catch_warnings():
                 # The command shows every finding itself.
                 filterwarnings("ignore", EXPORT_WARNING)
+                try:
+                    check_standard_input(*inputs)
+                    with working(run.name) as run.progress, run.naming_inputs():
+                        result = call(function, values, run)
+                    _save(run, result, output.save)
+                except Exception:
+                    set_aside(output.save)
+                    raise
                 return _finish(run, result, output, output.fail_on if FailOn in output_options else "never")
 
         return typer_command(function, options, invoke)
@@ -159,15 +164,21 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
     return decorate
 
 
-def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> int:
-    """Writes the result, and returns the exit code."""
-    output, save = options.output, options.save
+def _save(run: Run, result: Result, save: Path | None) -> None:
+    """Rejects a result that has ignored a rule, and writes the file of --save."""
     if not run.ignores_unknown_pod:
         # Findings may be many; their causes are few.
         check_rules((*result.warnings, *result.notes, *_causes(result.answer)))
-    if save is not None and not result.keeps_output:
+    if result.keeps_output:
+        set_aside(save)
+    elif save is not None:
         with written_to(save, "--save"):
             write_bytes(result.saved())
+
+
+def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> int:
+    """Writes the result, and returns the exit code."""
+    output, save = options.output, options.save
     is_kept = result.keeps_output and output is not None and os.path.isfile(output)
     with written_to(None if is_kept else output, is_rollback=run.name == "rollback" or options.as_rollback):
         _show(run, result, options.all_rows)

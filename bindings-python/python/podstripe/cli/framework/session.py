@@ -41,6 +41,9 @@ AcceptLosses = Annotated[
 AllowFewerRacks = Annotated[
     bool, option("--allow-fewer-racks", "Let moves leave partitions in fewer racks than before.")
 ]
+AllowSuspectLeaders = Annotated[
+    bool, option("--allow-suspect-leaders", "Let a broker lead that a deployment has put in doubt.")
+]
 IgnoreClusterRule = Annotated[
     bool, option("--ignore-cluster-rule", "Go on although the published rule differs or cannot be read.")
 ]

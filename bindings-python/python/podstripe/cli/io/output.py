@@ -100,6 +100,18 @@ def _keep_earlier(path: Path, replacement: Path) -> None:
         say(f"the earlier {path} is kept as {backup}")
 
 
+def set_aside(plan: Path | None) -> None:
+    """Renames the file of --save after a command has made no plan, so that a script cannot apply an earlier one."""
+    # A link may be /dev/stdout.
+    if plan is None or plan == STANDARD_INPUT or os.path.islink(plan) or not os.path.isfile(plan):
+        return
+    from ...kafka._execute.rollback import numbered_path
+
+    # The command's own failure is the one to report.
+    with suppress(OSError):
+        say(f"the earlier {plan} is now {plan.rename(numbered_path(plan))}")
+
+
 def has_own_stderr() -> bool:
     """Returns whether a hint on standard error stays out of the output that a program reads."""
     try:

@@ -94,7 +94,7 @@ def apply(
         stack.callback(lease.close)
         # A person's cancellation is a repair, which waits for nothing.
         cluster.reads_rule = gives_way or not is_cancelling
-        driver = _Driver(cluster, plan, stored, options, lease, warn, dry_run, keeps_rollbacks=not gives_way)
+        driver = _Driver(cluster, plan, stored, options, lease, warn, dry_run)
         step = driver.begin(snapshot)
         if dry_run:
             return step
@@ -116,8 +116,6 @@ class _Driver:
     lease: Lease
     warn: Callable[[str], None]
     dry_run: bool
-    keeps_rollbacks: bool
-    """False for `enforce`, whose runs never stop coming."""
     creation: Creation | None = None
     """Set by `begin` if the plan only creates partitions."""
     preparation: Preparation | None = None
@@ -170,7 +168,7 @@ class _Driver:
             self.lease.write(latest.records or (step.records if step.rule_topic else ()))
             self.cluster.forget_rule()
         if step.rollback is not None:
-            save_rollback(self.journal.path, step.rollback, keeps_earlier=self.keeps_rollbacks)
+            save_rollback(self.journal.path, step.rollback)
         self.journal.store(step.journal)
         # The question may have taken a while.
         return self._decide(first=True)

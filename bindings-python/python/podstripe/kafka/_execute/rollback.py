@@ -23,14 +23,19 @@ def backup_path(path: Path, rollback: str) -> Path | None:
     except OSError:
         # An unreadable file is kept too.
         pass
+    return numbered_path(path)
+
+
+def numbered_path(path: Path) -> Path:
+    """Returns the first unused name with a number: `plan.1.json` for `plan.json`."""
     numbered = (path.with_suffix(f".{number}.json") for number in count(1))
     return next(it for it in numbered if not os.path.lexists(it))
 
 
-def save_rollback(journal: Path, rollback: str, *, keeps_earlier: bool) -> None:
-    """Writes the rollback. With `keeps_earlier`, that of an earlier run gets a number instead of being replaced."""
+def save_rollback(journal: Path, rollback: str) -> None:
+    """Writes the rollback. That of an earlier run gets a number instead of being replaced."""
     path = rollback_path(journal)
-    if keeps_earlier and (backup := backup_path(path, rollback)):
+    if backup := backup_path(path, rollback):
         try:
             path.rename(backup)
         except OSError as error:
