@@ -134,9 +134,9 @@ const PHRASES: &[[&str; 3]] = &[
         "or pass --yes to undo",
     ],
     [
-        "Give an undo command, or set allowSuspectLeaders if",
-        "Pass undo, or allow_suspect_leaders=True if",
-        "Pass --undo, or --allow-suspect-leaders if",
+        "with an undo command, or set allowSuspectLeaders if",
+        "with undo, or with allow_suspect_leaders=True if",
+        "with --undo, or with --allow-suspect-leaders if",
     ],
     ["use the balanced placer, which", "place with balance=True, which", "place with --balance, which"],
     ["set takeOver to make", "pass take_over=True to make", "pass --take-over to make"],

@@ -52,7 +52,9 @@ def test_another_operator_does_not_let_a_suspect_lead(shell):
     failing = f"podstripe deploy {at} {QUICK} {commands} --deadline 60s --yes --allow-uncontained"
     shell(failing, status=1, meanwhile=shell.serve_restarts)
     assert (suspects(), gets_leaders()) == ([4], False)
-    shell(f"podstripe deploy {at} --cancel")
+    assert "--allow-suspect-leaders" in shell(f"podstripe deploy {at} --cancel")
+    assert (suspects(), gets_leaders()) == ([4], False)
+    shell(f"podstripe deploy {at} --cancel --allow-suspect-leaders")
     assert suspects() == []
 
 

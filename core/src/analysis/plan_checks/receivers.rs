@@ -11,7 +11,8 @@ use crate::{
 };
 
 /// The way to clear a suspect.
-pub(crate) const END_DEPLOYMENT: &str = "resume or undo the deployment with its journal, or deploy another build; cancel it only if its build is good";
+pub(crate) const END_DEPLOYMENT: &str =
+    "resume or undo the deployment with its journal, or deploy another build";
 
 /// Warns about those of them that get a replica.
 pub(super) fn unfit_receivers(

@@ -95,19 +95,16 @@ impl Deployment {
         })
     }
 
-    /// Has the suspect brokers compared once more, because the user may have repaired them by hand. They stay at the end
-    /// of their lists only if they still endanger data.
+    /// Has the suspect brokers compared once more, because the user may have repaired them by hand.
     pub(super) fn note_cancelled(&mut self, observed: Option<&Observed<'_>>, now: u64) {
         let (Some(history), Some(observed)) = (&mut self.history, observed) else { return };
         let with_losses = history.brokers_with_losses();
-        for member in &mut self.brokers {
-            let id = member.id;
+        for id in self.brokers.iter().map(|it| it.id) {
             let is_suspect =
                 history.is_unchecked(id) || history.is_endangering(id) || with_losses.contains(&id);
             if is_suspect && not_in_sync(&[id], observed, u64::MAX).is_none() {
                 history.set_restart(id, Restart::Due { since: now });
             }
-            member.is_doubted = false;
         }
     }
 

@@ -5,8 +5,6 @@ use alloc::{format, vec::Vec};
 use super::{
     deployment::{Deployment, Member},
     probation::ProbationPhase,
-    request::DeployRequest,
-    result::DeployStep,
     state::State,
     trust::Trusts,
 };
@@ -19,7 +17,6 @@ use crate::{
 
 /// Returns what a deployment knows about its brokers after a step with this status.
 pub(super) fn demotions(deployment: &Deployment, status: StepStatus) -> Demotions {
-    // Cancelling ends a doubt about the build, but not a danger to the data.
     let is_cancelled = status == StepStatus::Cancelled || deployment.state.is_restoring();
     let trusts = Trusts::with_cancellation(deployment, is_cancelled);
     let is_suspect = |member: &Member| {
@@ -45,21 +42,6 @@ pub(super) fn demotions(deployment: &Deployment, status: StepStatus) -> Demotion
         cleared: deployment.ids(|it| may_lead(it) && (is_cancelled || is_undone(it))),
         replaced: deployment.ids(|it| may_lead(it) && is_current && it.has_new_build()),
     }
-}
-
-/// Rejects a cancellation that would let a failed build lead again, or the suspect of a hold.
-pub(super) fn doubted_leaders(deployment: &Deployment, request: &DeployRequest) -> Option<DeployStep> {
-    let is_held = |id| deployment.state.experiment().is_some_and(|it| it.doubts(id));
-    let doubted = deployment.ids(|member| member.is_doubted || is_held(member.id));
-    if doubted.is_empty() || request.has_undo || request.allow_suspect_leaders {
-        return None;
-    }
-    let message = format!(
-        "nothing was cancelled: {} may run a bad build, and would lead again. Give an undo command, or set \
-         allowSuspectLeaders if the fault is gone",
-        named(&doubted)
-    );
-    Some(DeployStep::new(StepStatus::Rejected, message))
 }
 
 /// Reports the suspects of a deployment with another journal, and no longer counts them as brokers with the old build.

@@ -34,7 +34,10 @@ pub(super) fn restore_order(
         actions = Leadership::new(deployment, observed, &[]).commit(deployment, observed);
         if actions.is_empty() && !observed.hides_moves() {
             let trusts = Trusts::new(deployment);
-            let result = if deployment.brokers.iter().any(|it| trusts.is_limited(it.id)) {
+            let result = if deployment.brokers.iter().any(|it| it.is_doubted) {
+                ", but brokers that may run a bad build are still kept from leading. Cancel again with an undo \
+                 command, or set allowSuspectLeaders if the fault is gone"
+            } else if deployment.brokers.iter().any(|it| trusts.is_limited(it.id)) {
                 ", but brokers that endanger data are still kept from leading"
             } else if deployment.reordered.is_empty() {
                 ", and the replica order is restored; Kafka's next election lets every broker lead again"

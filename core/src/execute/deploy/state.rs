@@ -152,6 +152,10 @@ impl State {
         matches!(self, Self::Restoring { .. })
     }
 
+    pub(super) const fn is_undone(&self) -> bool {
+        matches!(self.ending(), Some(Ending::Undone(_)))
+    }
+
     pub(super) const fn is_undoing(&self) -> bool {
         matches!(self, Self::Undoing { .. })
     }

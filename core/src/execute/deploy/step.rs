@@ -5,7 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     begin::{begin, digest},
     coordination::{missing_safeguards, with_rule_topic},
-    demotions::{demotions, doubted_leaders, forgetting},
+    demotions::{demotions, forgetting},
     deployment::{Deployment, Member, MemberState},
     evidence::{assess, probing, watching},
     hand_back::{distrust_failed_build, hand_back, with_leadership},
@@ -107,10 +107,7 @@ fn proceed(
     match intent {
         Intent::Resume => deployment.resume(request.now),
         Intent::Retry => deployment.retry(observed, request.now),
-        Intent::Cancel => match doubted_leaders(&deployment, request) {
-            Some(rejection) => return Ok(rejection),
-            None => deployment.cancel(request, observed),
-        },
+        Intent::Cancel => deployment.cancel(request, observed),
         Intent::Start | Intent::Continue => {}
     }
     if let Some(rejection) = view.as_ref().err().and_then(|why| unknown_address(&deployment, request, why)) {

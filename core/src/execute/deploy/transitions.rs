@@ -266,16 +266,22 @@ impl Deployment {
         self.enter(State::Undoing { stage: UndoStage::Gate, undo }, now);
     }
 
-    /// Undoes the deployment if there is an undo command. Otherwise ends it, and restores the replica order.
+    /// Undoes the deployment if there is an undo command. Otherwise ends it, and restores the replica order. A broker
+    /// whose build has failed or is held stays a suspect, unless the user allows it to lead.
     pub(super) fn cancel(&mut self, request: &DeployRequest, observed: Option<&Observed<'_>>) {
         if request.has_undo {
             return self.begin_undo(UndoCause::Cancelled, request.now);
+        }
+        let has_doubts = !request.allow_suspect_leaders && !self.state.is_undone();
+        for member in &mut self.brokers {
+            let is_held = self.state.experiment().is_some_and(|it| it.doubts(member.id));
+            member.is_doubted = has_doubts && (member.is_doubted || is_held);
         }
         if self.state.ending().is_none() {
             self.abandon(request.now);
         }
         // A replica that was last in its list anyway is not reordered, but must be compared again too.
-        if (!self.reordered.is_empty() || self.knows_danger())
+        if (!self.reordered.is_empty() || self.knows_danger() || self.brokers.iter().any(|it| it.is_doubted))
             && let Some(ending) = self.state.ending().cloned()
         {
             self.state = State::Restoring { ending, since: request.now };

@@ -71,8 +71,8 @@ impl<'d> Trusts<'d> {
             let trust = if history.is_endangering(member.id) {
                 Trust::Endangering
             } else if is_cancelled {
-                // The user has ended the deployment, so only a known danger to the data counts.
-                Trust::Old
+                // The user has ended the deployment, so only a known fault counts.
+                if member.is_doubted && !deployment.state.is_undone() { Trust::Doubted } else { Trust::Old }
             } else if history.is_unchecked(member.id) {
                 Trust::Unchecked
             } else if member.is_doubted

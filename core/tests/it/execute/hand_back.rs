@@ -94,15 +94,15 @@ fn a_failure_without_an_undo_hands_back_and_names_what_it_could_not_help() {
     assert_eq!((mixed.leader, mixed.replicas.as_slice()), (Some(1), &[1, 4, 5][..]));
     assert_eq!(deployer.rule_topic.suspects, [4, 5, 6].into());
 
-    // Without an undo, the failed build would lead again.
+    // Cancelling ends the deployment, but the failed build still must not lead.
     deployer.request.cancel = true;
-    let step = deployer.finish();
-    assert!(
-        step.message.starts_with("nothing was cancelled: brokers 4, 5, 6 may run a bad build"),
-        "{step:?}"
-    );
-    assert_eq!((step.status, &deployer.rule_topic.suspects), (StepStatus::Rejected, &[4, 5, 6].into()));
-    assert_eq!(deployer.kafka.topics["t"].partitions[6].replicas, [1, 4, 5]);
+    for _ in 0..2 {
+        let step = deployer.finish();
+        assert!(step.message.contains("a bad build are still kept from leading"), "{step:?}");
+        assert_eq!((step.status, &deployer.rule_topic.suspects), (StepStatus::Cancelled, &[4, 5, 6].into()));
+        assert_eq!(deployer.kafka.topics["t"].partitions[6].replicas, [1, 4, 5]);
+        assert_eq!(deployer.rule_topic.unfinished.first(), None);
+    }
 
     // With consent, cancelling restores the order, and leaves the election to Kafka.
     deployer.request.allow_suspect_leaders = true;
@@ -149,6 +149,20 @@ fn cancelling_with_another_journal_clears_no_suspect() {
         assert_eq!(deployer.finish().status, StepStatus::Cancelled);
         assert_eq!(deployer.rule_topic.suspects, [4, 5, 6].into());
     }
+}
+
+#[test]
+fn the_suspect_of_a_hold_stays_one_after_a_cancellation_until_it_is_undone() {
+    let mut deployer = watching(blocking);
+    let held = deployer.until(|step| step.hand_back.is_some()).hand_back.unwrap().brokers;
+    deployer.crash();
+    deployer.request.cancel = true;
+    for (has_undo, suspects) in [(false, held), (true, Vec::new())] {
+        deployer.request.has_undo = has_undo;
+        assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+        assert_eq!(Vec::from_iter(deployer.rule_topic.suspects.clone()), suspects);
+    }
+    assert_restored(&deployer);
 }
 
 #[test]
@@ -224,6 +238,7 @@ fn no_list_is_reordered_while_the_reassignments_cannot_be_listed() {
         };
         deployer.crash();
         (deployer.request.cancel, deployer.request.has_undo) = (true, has_undo);
+        deployer.request.allow_suspect_leaders = !has_undo;
         assert_eq!(deployer.finish().status, StepStatus::Stopped);
         assert_eq!((reorders(&deployer), deployer.upgraded.is_empty()), (before, has_undo));
 

@@ -77,8 +77,8 @@ def deploy(
     A restarted broker leads only after its configs and replicas have been compared with those before the restart. A
     change that endangers data holds the deployment, unless `accept_changes` names it. A hold or a failure moves the
     suspect brokers to the end of their replica lists, and the order is restored when they are cleared. Until then,
-    the rule topic records them, so that other plans do not let them lead. Cancelling such a deployment needs `undo`,
-    or else `allow_suspect_leaders=True`.
+    the rule topic records them, so that other plans do not let them lead. Cancelling does not clear them, except
+    with `undo` or `allow_suspect_leaders=True`.
 
     The state is kept in the file `journal`, and a call with the same file resumes the deployment. `confirm` is asked
     before the first restart and after the soak. Without it, pass `promote=True` to go on after the soak, or

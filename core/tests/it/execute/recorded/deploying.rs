@@ -110,6 +110,7 @@ fn run_again(dice: &mut Dice, deployer: &mut Deployer) {
     request.canary_only = dice.chance(5);
     request.allow_downtime = dice.chance(20);
     request.has_undo ^= dice.chance(20);
+    request.allow_suspect_leaders = request.retry;
     request.has_verify ^= dice.chance(10);
     request.inspects_brokers ^= dice.chance(3);
     request.build = if dice.chance(3) { "v3" } else { "v2" }.into();
