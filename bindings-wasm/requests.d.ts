@@ -559,6 +559,11 @@ export interface DeployStepRequest {
   address?: string | null;
   /** Whether an undo may start although the cluster cannot be read, and the journal has not recorded `address`. */
   allowUnseenCluster?: boolean | null;
+  /**
+   * With `cancel` and no undo command, whether brokers may lead again although their build has failed or is in
+   * doubt.
+   */
+  allowSuspectLeaders?: boolean | null;
   /** With `cancel` and no journal, whether to clear the cluster's records of all deployments and suspects. */
   takeOver?: boolean | null;
 }

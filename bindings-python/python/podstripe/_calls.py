@@ -1691,6 +1691,7 @@ def deploy_step(
     rule_topic_problem: str | None = None,
     address: str | None = None,
     allow_unseen_cluster: bool | None = None,
+    allow_suspect_leaders: bool | None = None,
     take_over: bool | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
@@ -1767,6 +1768,8 @@ def deploy_step(
         address: The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster.
         allow_unseen_cluster: Whether an undo may start although the cluster cannot be read, and the journal has not
             recorded `address`.
+        allow_suspect_leaders: With `cancel` and no undo command, whether brokers may lead again although their build
+            has failed or is in doubt.
         take_over: With `cancel` and no journal, whether to clear the cluster's records of all deployments and suspects.
     """
     result: DeployStep = call("deployStep", locals())
