@@ -188,8 +188,8 @@ def test_all_inspections_share_one_inspector_and_one_read_by_the_driver(has_snap
     assert [name for name, _, _ in inspector.method_calls] == ["read", "read", "close"]
 
 
-@pytest.mark.parametrize(("gives_way", "kept"), [(False, {"plan.rollback.1.json": [2, 1]}), (True, {})])
-def test_a_plan_with_the_same_name_keeps_the_earlier_rollback(gives_way, kept, tmp_path):
+@pytest.mark.parametrize("gives_way", [False, True])
+def test_a_plan_with_the_same_name_keeps_the_earlier_rollback(gives_way, tmp_path):
     def stop(_):
         raise KeyboardInterrupt
 
@@ -200,7 +200,7 @@ def test_a_plan_with_the_same_name_keeps_the_earlier_rollback(gives_way, kept, t
         with pytest.raises(KeyboardInterrupt):
             apply(admin, plan(start[::-1], start), tmp_path / "plan.journal", progress=stop, gives_way=gives_way)
     saved = {it.name: json.loads(it.read_text())["partitions"][0]["replicas"] for it in tmp_path.glob("*.json")}
-    assert saved == {"plan.rollback.json": [1, 2], **kept}
+    assert saved == {"plan.rollback.json": [1, 2], "plan.rollback.1.json": [2, 1]}
 
 
 def test_the_records_of_a_goal_are_those_after_the_question():

@@ -233,15 +233,15 @@ def test_a_failed_leader_canary_is_retried(with_leader_canary):
     assert (step.status, list(step.deployed)) == ("running", [4])
 
 
-@pytest.mark.parametrize("name", ["deploy-leader-canary-held.journal", "deploy-leader-canary-failed.journal"])
-def test_cancelling_a_leader_canary_restores_the_replica_order(with_leader_canary, name):
+def cancelled(name, **options):
+    """Returns the replicas of each partition before a stored deployment, and after its cancellation."""
     cluster, journal = stored("cluster.json"), stored(name)
     partitions = {(topic["name"], it["partition"]): it for topic in cluster["topics"] for it in topic["partitions"]}
-    expected = {key: it["replicas"] for key, it in partitions.items()}
+    original = {key: it["replicas"] for key, it in partitions.items()}
     for topic, rows in journal["reordered"].items():
-        expected |= {(topic, int(partition)): row["original"] for partition, row in rows.items()}
+        original |= {(topic, int(partition)): row["original"] for partition, row in rows.items()}
     # A broker with a change that endangers data would still be kept from leading.
-    step = continuing(name, cancel=True, accept_changes=[UNCLEAN])
+    step = continuing(name, cancel=True, accept_changes=[UNCLEAN], **options)
     for now in range(journal["since"] + 601, journal["since"] + 660):
         if step.status == "cancelled":
             break
@@ -250,4 +250,17 @@ def test_cancelling_a_leader_canary_restores_the_replica_order(with_leader_canar
                 partition = partitions[action.topic, action.partition]
                 partition.update(replicas=list(action.replicas), leader=action.replicas[0])
         step = deploy(cluster, step.journal, now, cancel=True)
-    assert (step.status, {key: it["replicas"] for key, it in partitions.items()}) == ("cancelled", expected)
+    assert step.status == "cancelled"
+    return original, {key: it["replicas"] for key, it in partitions.items()}
+
+
+@pytest.mark.parametrize(("ending", "options"), [("held", {}), ("failed", {"allow_suspect_leaders": True})])
+def test_cancelling_a_leader_canary_restores_the_replica_order(with_leader_canary, ending, options):
+    original, after = cancelled(f"deploy-leader-canary-{ending}.journal", **options)
+    assert after == original
+
+
+def test_by_default_a_failed_leader_canary_stays_last(with_leader_canary):
+    original, after = cancelled("deploy-leader-canary-failed.journal")
+    assert after != original
+    assert after == {key: sorted(replicas, key=lambda id: id == 4) for key, replicas in original.items()}
