@@ -1,6 +1,9 @@
 //! The core's readers of YAML, sizes and journals.
 
-use podstripe::{execute::ApplyJournal, formats, value};
+use podstripe::{
+    execute::{ApplyJournal, DeployJournal},
+    formats, value,
+};
 use pyo3::prelude::*;
 
 use crate::errors::guarded;
@@ -21,4 +24,10 @@ pub(crate) fn parse_size(text: &str) -> Option<i64> {
 #[pyfunction]
 pub(crate) fn is_unfinished(journal: &str) -> bool {
     ApplyJournal::from_text(journal).is_ok_and(|journal| journal.is_unfinished())
+}
+
+/// Returns whether a text is the journal of a deployment that has succeeded, and that no later one needs.
+#[pyfunction]
+pub(crate) fn is_deployed(journal: &str) -> bool {
+    DeployJournal::from_text(journal).is_ok_and(|journal| journal.is_done())
 }

@@ -138,6 +138,13 @@ const PHRASES: &[[&str; 3]] = &[
         "with undo, or with allow_suspect_leaders=True if",
         "with --undo, or with --allow-suspect-leaders if",
     ],
+    ["or resume with allowDowntime", "or resume with allow_downtime=True", "or resume with --allow-downtime"],
+    [
+        "or set allowFewerExemptions",
+        "or pass allow_fewer_exemptions=True",
+        "or pass --allow-fewer-exemptions",
+    ],
+    ["or set allowFewerRacks", "or pass allow_fewer_racks=True", "or pass --allow-fewer-racks"],
     ["use the balanced placer, which", "place with balance=True, which", "place with --balance, which"],
     ["set takeOver to make", "pass take_over=True to make", "pass --take-over to make"],
     ["run balanceLeaders first", "run balance_leaders first", "run balance-leaders first"],

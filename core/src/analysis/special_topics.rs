@@ -81,25 +81,22 @@ pub(crate) fn protected_topic(
         _ if is_internal(topic) || topic == REMOTE_LOG_METADATA => Some("Kafka"),
         _ => None,
     };
-    // Kafka Streams checks these counts when it starts, so such a topic may grow together with its input.
-    if grows && is_named_by_streams(topic) {
-        let message = format_args!(
-            "{topic}: if Kafka Streams owns this topic, it fails unless the input topics grow too"
-        );
-        return Some(Finding::new(FindingCode::ProtectedTopic, Severity::Warning, message).with_topic(topic));
-    }
-    let mut message = if grows {
-        format!(
-            "{topic}: by its name, this topic belongs to {}, which finds records by the partition count and loses \
-             track of them if the topic grows; that cannot be undone",
-            owner.or_else(|| service_by_name(topic))?
-        )
-    } else {
-        format!(
-            "{topic}: {} creates this topic itself, with the partition count and configs that it needs",
-            owner?
-        )
+    let what = match (grows, owner.or_else(|| service_by_name(topic))) {
+        (false, _) => format!("{} creates this topic itself, with the partition count and configs that it needs", owner?),
+        (true, Some(owner)) => format!(
+            "by its name, this topic belongs to {owner}, which finds records by the partition count and loses track of \
+             them if the topic grows; that cannot be undone"
+        ),
+        (true, None) if is_named_by_streams(topic) => {
+            "if Kafka Streams owns this topic, it fails unless the input topics grow too".into()
+        }
+        (true, None) if listed.is_some_and(TopicState::is_compacted) => {
+            "this topic is compacted, so if it grows, a key's old value stays in its old partition; that cannot be undone"
+                .into()
+        }
+        (true, None) => return None,
     };
+    let mut message = format!("{topic}: {what}");
     let mut severity = Severity::Warning;
     if grows && !allows_growth {
         severity = Severity::Error;

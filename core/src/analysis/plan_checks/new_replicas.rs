@@ -26,12 +26,16 @@ pub(super) fn check_new_replicas(
     let retiring = known.retiring();
     let has_rules = !judge.eligibility().active_rules().is_empty();
     let is_podless = |id| has_rules && judge.broker(id).is_some_and(|broker| broker.pod.is_none());
-    let mut troubled = BTreeSet::<BrokerId>::new();
+    let (mut troubled, mut has_others) = (BTreeSet::<BrokerId>::new(), false);
     for row in creation.rows {
         let (mut about, set) = (About { row, findings }, judge.set_for(row.topic, row.partition)?);
         about.misplaced(judge, set, [FindingCode::IsolationBroken; 2]);
         if row.replicas.iter().all(|id| judge.broker(*id).is_some()) {
             about.narrow(judge, set);
+        }
+        if !has_others && row.replicas.iter().any(|id| retiring.contains(id)) {
+            let members = judge.members(set).map_or(&[][..], |it| it.ids());
+            has_others = members.iter().filter(|id| judge.takes_replicas(**id)).count() >= row.replicas.len();
         }
         troubled.extend(row.replicas.iter().filter(|id| !judge.takes_replicas(**id) || is_podless(**id)));
     }
@@ -49,11 +53,12 @@ pub(super) fn check_new_replicas(
         &|id| !judge.is_active(id),
         "start under-replicated, because of a stopped broker",
     );
-    warn(
-        FindingCode::UnavailableBroker,
-        &|id| retiring.contains(&id),
-        "use a broker that is retiring, which balance avoids if the other brokers are enough",
-    );
+    let (code, what) = if has_others {
+        (FindingCode::DrainedBroker, "use a broker that is retiring; place them on the other brokers")
+    } else {
+        (FindingCode::UnavailableBroker, "use a broker that is retiring, because the others are too few")
+    };
+    warn(code, &|id| retiring.contains(&id), what);
     warn(FindingCode::UnavailableBroker, &|id| judge.is_cordoned(id), "use a broker that is cordoned");
     warn(FindingCode::PodlessBroker, &is_podless, &format!("use a broker that {PODLESS}"));
     Ok(())

@@ -104,7 +104,8 @@ impl Grader<'_> {
             // Nothing can restore observers afterwards, and a run moves no replica between directories.
             (Code::ObserversLost | Code::DirectoryMove, Apply(_)) => Severity::Error,
             // The plan may be older than the drain, or come from Kafka's placer.
-            (Code::DrainedBroker, Apply(_) | Plan) => Severity::Warning,
+            (Code::DrainedBroker, Plan) => Severity::Warning,
+            (Code::DrainedBroker, Apply(_) | Create(_)) => Severity::Error,
             // A run keeps every disk under the limit, and sends as many requests as it takes.
             (Code::DiskPeak | Code::RequestTooLarge, Apply(_) | Create(_)) => return Ok(None),
             (Code::NoOp | Code::PlanChangesNothing, Apply(consent)) if consent.running_moves => {

@@ -10,4 +10,5 @@ pub(super) mod lease;
 mod offsets;
 pub(super) mod probe;
 pub(super) mod publish;
+mod publish_risks;
 pub(super) mod save_plan;

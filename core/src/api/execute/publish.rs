@@ -6,6 +6,7 @@ use serde::Serialize;
 use crate::{
     analysis::{Counts, Finding, FindingCode, Severity, Verdict, first_unknown, ignored_rules},
     api::{
+        execute::publish_risks::ended_exemptions,
         model::cluster::ClusterModel,
         request::{
             declared::{Declared, Signature, fields},
@@ -38,6 +39,10 @@ const FIELDS: &[Declared] = fields! {
     revision: "text",
     /// Whether to replace records that cannot be read.
     ignore_cluster_rule: "flag",
+    /// Whether the rules may end an exemption that is published.
+    allow_fewer_exemptions: "flag",
+    /// Whether the pods may spread partitions over fewer racks than the cluster could.
+    allow_fewer_racks: "flag",
     /// Who publishes, for readers to display.
     by: "text",
     /// The current time, for readers to display.
@@ -129,6 +134,12 @@ impl ClusterModel<'_> {
             PublishStep { revision, has_unreadable_records: stored.is_err(), ..PublishStep::default() };
         let mut changes = changes(old.as_ref().unwrap_or(&Published::default()), &new);
         let keeps_rule = old.is_some() && changes.is_empty();
+        if !keeps_rule && !new.rules.as_slice().is_empty() {
+            let allows = |name| object.flag_or(name, false);
+            let allows_fewer = allows("allowFewerExemptions")?;
+            findings.extend(old.as_ref().and_then(|old| ended_exemptions(old, &new, allows_fewer)));
+            findings.extend(self.small_pods(allows("allowFewerRacks")?)?);
+        }
         let marked = old.as_ref().map(Published::marks).unwrap_or_default();
         let marks = marked.with(&given);
         let added = marks.without(&marked);

@@ -10,6 +10,7 @@ use super::{
     wanted::{Fitted, NewTopic, Wanted, has_file},
 };
 use crate::{
+    api::placement::placers::omit_retiring,
     api::{
         model::{cluster::ClusterModel, unknowns::Needs},
         request::{
@@ -141,6 +142,9 @@ impl ClusterModel<'_> {
         let unplaceable = self.apply_selection(options, &manual, &mut request)?;
         if self.details.lacks(Fact::FencedBrokers) && !options.balance {
             notes.extend((placers.omit_stopped)(&mut request));
+        }
+        if !options.balance {
+            notes.extend(omit_retiring(&mut request, &self.cluster.marks.retiring));
         }
         Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, manual, unplaceable })
     }

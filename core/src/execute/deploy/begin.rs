@@ -192,6 +192,7 @@ fn new_deployment(
         probation: None,
         outage: None,
         address: request.address.clone(),
+        is_paused: false,
     }
 }
 

@@ -46,8 +46,8 @@ pub(super) fn demotions(deployment: &Deployment, status: StepStatus) -> Demotion
 
 /// Reports the suspects of a deployment with another journal, and no longer counts them as brokers with the old build.
 ///
-/// Without that journal, a broker is compared with its faulty self. The same build would therefore pass, so that is an error
-/// unless the user retries.
+/// Without that journal, a broker is compared with its faulty self. The same fault would therefore pass, whatever the
+/// command is, so that is an error unless the user retries.
 pub(super) fn adopt_suspects(
     deployment: &mut Deployment,
     observed: &Observed<'_>,
@@ -62,10 +62,10 @@ pub(super) fn adopt_suspects(
     for member in &mut deployment.brokers {
         member.touched |= ids.contains(&member.id);
     }
-    let (severity, advice) = if !retries && unknown.iter().any(|it| it.build == deployment.build) {
-        (Severity::Error, "the command is the same, so use that journal")
-    } else {
+    let (severity, advice) = if retries {
         (Severity::Warning, "check that yourself, because a restart ends the doubt")
+    } else {
+        (Severity::Error, "use that journal")
     };
     let message = format!(
         "a deployment with another journal has put {} in doubt, and this one cannot tell whether the earlier build has \

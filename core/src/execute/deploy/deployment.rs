@@ -58,6 +58,8 @@ pub(super) struct Deployment {
     pub(super) outage: Option<Outage>,
     /// The bootstrap servers through which its cluster was last read.
     pub(super) address: Option<String>,
+    /// Whether a call has stopped after the soak on request, so that the next one may come much later.
+    pub(super) is_paused: bool,
 }
 
 /// The failure of brokers with the old build during a soak. Changing this type changes the journal's format.

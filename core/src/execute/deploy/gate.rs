@@ -134,6 +134,14 @@ impl Turn<'_, '_> {
             if let Some(id) = untested_coordinator(self, &ids) {
                 ids = [id].into();
             }
+            let exposed = self.deployment.inventory.exposed_by(&ids, self.observed.state);
+            if !(exposed.is_empty() || self.request.allow_downtime || self.deployment.state.is_undoing()) {
+                return Ok(self.wait(&format!(
+                    "these new topics have too few replicas to stay available: {}; raise their replication factor, or \
+                     resume with allowDowntime",
+                    listed(exposed)
+                )));
+            }
             return Ok(match self.unprepared(&ids) {
                 Some(reason) => wait(&reason, self.elapsed(), self.gate_deadline()),
                 None => self.start(&ids),

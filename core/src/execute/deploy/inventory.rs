@@ -1,5 +1,5 @@
 //! Tells the partitions that a deployment began with from those that were created since. Creating waits for no
-//! deployment, so it must not fail one. Changing this type changes the format of the journal.
+//! deployment, so it may delay one, but must not fail it. Changing this type changes the format of the journal.
 
 use alloc::{borrow::Cow, vec::Vec};
 use serde::{Deserialize, Serialize};

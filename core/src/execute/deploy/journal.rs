@@ -21,12 +21,24 @@ use crate::{
 
 /// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
 /// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1. Version 4 lacks `history` and the
-/// fields after it, and `isDoubted`. Version 5 lacks `id`, version 6 the fields after it, and version 7 `address`.
+/// fields after it, and `isDoubted`. Version 5 lacks `id`, version 6 the fields after it, and version 7 `address` and
+/// `paused`.
 const VERSION: u32 = 8;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
     DeployJournal(Stored), "podstripeDeploy", "deploy", "journal"
+}
+
+impl DeployJournal {
+    /// Returns whether its deployment has succeeded, and has left nothing for a later one to watch or restore.
+    #[must_use]
+    pub fn is_done(&self) -> bool {
+        let deployment = Deployment::from(self);
+        matches!(deployment.state, State::Ended(Ending::Done))
+            && deployment.reordered.is_empty()
+            && !deployment.knows_danger()
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -77,6 +89,8 @@ struct Stored {
     outage: Option<Outage>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     address: Option<String>,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    paused: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -176,6 +190,7 @@ impl From<&DeployJournal> for Deployment {
             probation: stored.leader_canary,
             outage: stored.outage,
             address: stored.address,
+            is_paused: stored.paused,
         }
     }
 }
@@ -212,6 +227,7 @@ impl From<Deployment> for DeployJournal {
             leader_canary: deployment.probation,
             outage: deployment.outage,
             address: deployment.address,
+            paused: deployment.is_paused,
         })
     }
 }

@@ -105,7 +105,7 @@ fn proceed(
         return Ok(with_summary(DeployStep::new(StepStatus::Stopped, message), deployment, observed));
     }
     match intent {
-        Intent::Resume => deployment.resume(request.now),
+        Intent::Resume => deployment.resume(request),
         Intent::Retry => deployment.retry(observed, request.now),
         Intent::Cancel => deployment.cancel(request, observed),
         Intent::Start | Intent::Continue => {}

@@ -296,9 +296,18 @@ impl Deployment {
     }
 
     /// Goes on under a new driver.
-    pub(super) fn resume(&mut self, now: u64) {
+    pub(super) fn resume(&mut self, request: &DeployRequest) {
+        let now = request.now;
         self.forget_evidence(now);
+        let was_paused = core::mem::take(&mut self.is_paused);
         match self.state.position() {
+            // The same command may install another build by now, which only a verify command would notice.
+            Some(Position::Approval) if was_paused && !request.has_verify => {
+                for member in self.brokers.iter_mut().filter(|it| it.canary && it.has_new_build()) {
+                    member.state = MemberState::Pending;
+                }
+                self.move_to(Position::Canary(Stage::Settle), now);
+            }
             // These two rely on the evidence of the stage before them, so that is collected again.
             Some(Position::Approval) => self.move_to(Position::Soak, now),
             Some(Position::Canary(Stage::Gate) | Position::Promoted(Stage::Gate)) => {

@@ -100,6 +100,7 @@ impl Turn<'_, '_> {
             };
             let message = format!("the soak passed{but}; next, {first}deploy to {}", named(&others));
             let excess = exposure.filter(|it| it.code == FindingCode::ExposureTooHigh);
+            self.deployment.is_paused = self.request.canary_only;
             return Ok(await_promotion(message, excess.into_iter().collect()));
         }
         let is_open = is_held || missing_evidence(self).is_some() || self.unfinished_test().is_some();

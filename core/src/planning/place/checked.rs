@@ -109,7 +109,7 @@ impl Placement {
 /// Returns the kind of warning for a finding, or `None` if the placer's own warnings or the notes cover it.
 pub(super) fn kind_of(finding: &Finding) -> Option<WarningKind> {
     match finding.code {
-        FindingCode::LogDirectoryFailed | FindingCode::UnavailableBroker
+        FindingCode::DrainedBroker | FindingCode::LogDirectoryFailed | FindingCode::UnavailableBroker
             if finding.severity == Severity::Warning =>
         {
             Some(WarningKind::UnavailableBrokersListed)

@@ -51,7 +51,7 @@ def deploy(
         seconds("--deadline", "Time for a broker to restart and catch up, and for each wait. [default: 15m]"),
     ] = None,
     canary_only: Annotated[
-        bool, option("--canary-only", "Stop after the soak. A later call soaks again, and goes on.")
+        bool, option("--canary-only", "Stop after the soak. A later call tests the canary again, and goes on.")
     ] = False,
     retry: Annotated[
         bool, option("--retry", "Repeat the step that failed or was interrupted, instead of starting again.")

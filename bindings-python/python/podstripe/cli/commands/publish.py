@@ -11,7 +11,15 @@ from ..framework.groups import Without, flags_of, options_of
 from ..framework.options import option
 from ..framework.rules import DisableRackAware, RuleOptions
 from ..framework.run import Run
-from ..framework.session import IgnoreClusterRule, Session, TakeOver, changing, executing, interruptible
+from ..framework.session import (
+    AllowFewerRacks,
+    IgnoreClusterRule,
+    Session,
+    TakeOver,
+    changing,
+    executing,
+    interruptible,
+)
 from ..io.files import read_document
 from ..io.live import connected
 from ..io.settings import is_typed
@@ -25,6 +33,10 @@ if TYPE_CHECKING:
 def publish(
     *,
     withdraw: Annotated[bool, option("--withdraw", "Remove the published pods and rules.")] = False,
+    allow_fewer_exemptions: Annotated[
+        bool, option("--allow-fewer-exemptions", "Let the rule end an exemption that is published.")
+    ] = False,
+    allow_fewer_racks: AllowFewerRacks = False,
     take_over: TakeOver = False,
     ignore_cluster_rule: IgnoreClusterRule = False,
     session: Annotated[Session, Without(RacksFile, KafkaVersion, DisableRackAware)],
@@ -89,6 +101,8 @@ def publish(
             timeout=live.seconds,
             warn=say,
             raise_errors=False,
+            allow_fewer_exemptions=allow_fewer_exemptions,
+            allow_fewer_racks=allow_fewer_racks,
             **given,
         )
     if step.status != "confirm":

@@ -169,9 +169,8 @@ def _save(run: Run, result: Result, save: Path | None) -> None:
     if not run.ignores_unknown_pod:
         # Findings may be many; their causes are few.
         check_rules((*result.warnings, *result.notes, *_causes(result.answer)))
-    if result.keeps_output:
-        set_aside(save)
-    elif save is not None:
+    set_aside(save, is_replaced=not result.keeps_output)
+    if save is not None and not result.keeps_output:
         with written_to(save, "--save"):
             write_bytes(result.saved())
 

@@ -38,9 +38,7 @@ AcceptLosses = Annotated[
         metavar="NAME",
     ),
 ]
-AllowFewerRacks = Annotated[
-    bool, option("--allow-fewer-racks", "Let moves leave partitions in fewer racks than before.")
-]
+AllowFewerRacks = Annotated[bool, option("--allow-fewer-racks", "Let partitions be in fewer racks than before.")]
 AllowSuspectLeaders = Annotated[
     bool, option("--allow-suspect-leaders", "Let a broker lead that a deployment has put in doubt.")
 ]

@@ -100,16 +100,19 @@ def _keep_earlier(path: Path, replacement: Path) -> None:
         say(f"the earlier {path} is kept as {backup}")
 
 
-def set_aside(plan: Path | None) -> None:
-    """Renames the file of --save after a command has made no plan, so that a script cannot apply an earlier one."""
-    # A link may be /dev/stdout.
-    if plan is None or plan == STANDARD_INPUT or os.path.islink(plan) or not os.path.isfile(plan):
-        return
-    from ...kafka._execute.rollback import numbered_path
+def set_aside(plan: Path | None, *, is_replaced: bool = False) -> None:
+    """Renames what an earlier run has left under the name of --save, so that a script cannot take it for this run's.
 
-    # The command's own failure is the one to report.
-    with suppress(OSError):
-        say(f"the earlier {plan} is now {plan.rename(numbered_path(plan))}")
+    That is the rollback, and also the plan if no new one replaces it."""
+    if plan is None or plan == STANDARD_INPUT or not plan.name:
+        return
+    from ...kafka._execute.rollback import numbered_path, rollback_path
+
+    for path in (rollback_path(journal_of(plan)), *[plan] * (not is_replaced)):
+        # A link may be /dev/stdout.
+        if os.path.isfile(path) and not os.path.islink(path):
+            with suppress(OSError):
+                say(f"the earlier {path} is now {path.rename(numbered_path(path))}")
 
 
 def has_own_stderr() -> bool:

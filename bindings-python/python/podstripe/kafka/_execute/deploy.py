@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..._calls import deploy_step
+from ..._native import is_deployed
 from ..._reads import PROBE_TOPIC
 from .._admin import AdminLike, Connect
 from .apply import ACTIVE
@@ -24,6 +25,7 @@ from .lease import Lease, is_overruled
 from .outcome import failure, has_succeeded
 from .preparation import Preparation
 from .prober import Prober, delete_topic
+from .rollback import numbered_path
 from .view import View, unreadable
 from .watch import Watch
 
@@ -117,6 +119,8 @@ def deploy(
     options |= {"tests_features": True, "watches_traffic": has_probe if traffic is None else traffic}
     options |= {"inspects_brokers": True, "take_over": take_over}
     with opened(Path(journal), read_only=dry_run) as stored, ExitStack() as stack:
+        if not (dry_run or is_cancelling) and stored.text is not None and is_deployed(stored.text):
+            stack.callback(_set_aside_unless_replaced, stored, stored.text, warn)
         is_optional = bool(options.get("ignore_cluster_rule"))
         lease = Lease("deploy", stored.identify, warn, take_over=take_over, is_optional=is_optional)
         driver = _Driver(View(admin, timeout, stack), stored, Commands(templates), options, lease, warn)
@@ -134,6 +138,14 @@ def deploy(
     if raise_errors and not has_succeeded(step, cancel=is_cancelling, canary_only=bool(options.get("canary_only"))):
         raise failure(step)
     return step
+
+
+def _set_aside_unless_replaced(journal: Journal, earlier: str, warn: Callable[[str], None]) -> None:
+    """Renames the journal of the previous deployment if this one has not started. An undo would otherwise undo that."""
+    if journal.text == earlier:
+        with suppress(OSError):
+            kept = journal.path.rename(numbered_path(journal.path))
+            warn(f"the journal of the previous deployment is now {kept}; to undo that deployment, use this journal")
 
 
 @dataclass

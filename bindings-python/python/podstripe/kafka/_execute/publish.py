@@ -41,10 +41,14 @@ def publish(
     retiring: IdsLike | None = None,
     demoted: IdsLike | None = None,
     raise_errors: bool = True,
+    allow_fewer_exemptions: bool = False,
+    allow_fewer_racks: bool = False,
 ) -> PublishStep:
     """Stores pods and rules in the cluster through a kafka-python `KafkaAdminClient`, so that every client finds them.
 
     `pods`, `canary`, `rules` and `cluster_id` are as for `podstripe.load`. What is not given stays as it is published.
+    A rule that lacks a published exemption needs `allow_fewer_exemptions`, and a pod in too few racks needs
+    `allow_fewer_racks`.
     `retiring` and `demoted` add to the brokers that the cluster records as such, and need no rule.
     With `withdraw`, the cluster has no rule afterwards. The first call creates the topic `__podstripe_rule`, or
     replicates and compacts one that holds no rule yet.
@@ -70,7 +74,16 @@ def publish(
         )
         if problem := cluster.rule_facts.get("ruleProblem"):
             raise ExecutionError(problem)
-        return partial(publish_step, wanted, withdraw=withdraw, ignore_cluster_rule=ignore_cluster_rule, by=by, at=at)
+        return partial(
+            publish_step,
+            wanted,
+            withdraw=withdraw,
+            ignore_cluster_rule=ignore_cluster_rule,
+            allow_fewer_exemptions=allow_fewer_exemptions,
+            allow_fewer_racks=allow_fewer_racks,
+            by=by,
+            at=at,
+        )
 
     def checked(last: PublishStep) -> PublishStep:
         if raise_errors and not dry_run and not has_succeeded(last):

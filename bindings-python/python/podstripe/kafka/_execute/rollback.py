@@ -28,7 +28,7 @@ def backup_path(path: Path, rollback: str) -> Path | None:
 
 def numbered_path(path: Path) -> Path:
     """Returns the first unused name with a number: `plan.1.json` for `plan.json`."""
-    numbered = (path.with_suffix(f".{number}.json") for number in count(1))
+    numbered = (path.with_suffix(f".{number}{path.suffix}") for number in count(1))
     return next(it for it in numbered if not os.path.lexists(it))
 
 
