@@ -1167,6 +1167,10 @@ export interface PublishStepRequest {
   revision?: string | null;
   /** Whether to replace records that cannot be read. */
   ignoreClusterRule?: boolean | null;
+  /** Whether the rules may end an exemption that is published. */
+  allowFewerExemptions?: boolean | null;
+  /** Whether the pods may spread partitions over fewer racks than the cluster could. */
+  allowFewerRacks?: boolean | null;
   /** Who publishes, for readers to display. */
   by?: string | null;
   /** The current time, for readers to display. */

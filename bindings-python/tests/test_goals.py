@@ -106,10 +106,20 @@ def test_the_states_come_from_after_a_snapshot_a_pickle_an_argument_and_the_sett
     assert load(unmarked(cluster)).audit().verdict == "findings"
 
 
+def test_a_new_topic_uses_a_retiring_broker_only_if_the_others_are_too_few():
+    asked, marked = [Topic("new", 30, 3)], load(stock(), retiring=[1])
+    placed = marked.place(asked, seed=1)
+    assert 1 not in held(placed) and apply_step(marked, 0, plan=placed, first=True).status == "confirm"
+    older = apply_step(marked, 0, plan=stock().place(asked, seed=1), first=True)
+    assert (older.status, codes(older)["DRAINED_BROKER"]) == ("rejected", "error")
+    needed = marked.place([Topic("new", 1, len(marked.brokers))], seed=1)
+    assert 1 in held(needed) and "UNAVAILABLE_BROKERS_LISTED" in needed.warnings
+    assert apply_step(marked, 0, plan=needed, first=True).status == "confirm"
+
+
 def test_kafkas_placer_keeps_its_assignment():
     asked = [Topic("new", 30, 3)]
-    marked = load(stock(), retiring=[1], demoted=[2]).place(asked, seed=1)
-    assert held(marked) == held(stock().place(asked, seed=1)) and "UNAVAILABLE_BROKERS_LISTED" in marked.warnings
+    assert held(load(stock(), demoted=[2]).place(asked, seed=1)) == held(stock().place(asked, seed=1))
     drained = stock().after(stock().drain([1]))
     assert codes(drained.generate(seed=1))["DRAINED_BROKER"] == "warning"
 

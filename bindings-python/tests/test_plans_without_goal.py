@@ -50,16 +50,16 @@ def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service(job,
 def test_a_plan_that_is_older_than_a_retirement_does_not_end_it():
     plan = cluster_of(RACKS + "ab", TOPICS).rebalance().plan
     cluster = cluster_of(RACKS + "ab", TOPICS, drained=[10])
-    step = first_step(cluster, plan)
-    assert records(step) == [] and retiring(cluster.after(plan)) == [10]
+    step = apply_step(cluster.to_json(), 0, plan=plan, first=True)
+    assert step.status == "rejected" and retiring(cluster.after(plan)) == [10]
     [finding] = said(step, "DRAINED_BROKER")
     assert "broker 10, which is retiring; the plan does not end the retirement" in finding.message
 
 
 def test_a_plan_with_another_goal_does_not_end_a_retirement():
     replacement = cluster_of(RACKS + "a", TOPICS).drain([1], to=[10])
-    step = first_step(cluster_of(RACKS + "a", TOPICS, drained=[10]), replacement)
-    assert [key for key, _ in records(step)] == ["drained/1"]
+    step = apply_step(cluster_of(RACKS + "a", TOPICS, drained=[10]).to_json(), 0, plan=replacement, first=True)
+    assert (step.status, [it.severity for it in said(step, "DRAINED_BROKER")]) == ("rejected", ["error"])
 
 
 @pytest.mark.parametrize("options", [{}, {"exclude_topics": ["__consumer_offsets"]}])

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from enforced_cluster import PODS, EnforcedCluster
 from kafka_admins import kafka_python
-from sized_clusters import in_kafkas_format
+from sized_clusters import cluster_of, in_kafkas_format
 
 from podstripe import (
     PlacementError,
@@ -170,9 +170,43 @@ def test_the_rule_topic_stays_out_of_the_pod_and_moves_in_a_drain():
     assert [sorted(it.after) for it in load(snapshot()).drain(broker_ids=[1]).moves if it.topic == TOPIC] == [[2, 3]]
 
 
+@pytest.mark.parametrize(
+    ("exempt", "ended"),
+    [
+        (None, "topic secret, internal topics"),
+        ({"internal": True}, "topic secret"),
+        ({"topics": ["secret"]}, "internal topics"),
+        ({"topics": ["secret", "more"], "internal": True}, None),
+        ({"prefixes": ["sec"], "internal": True}, None),
+    ],
+)
+def test_a_published_exemption_ends_only_with_consent(exempt, ended):
+    cluster = load(snapshot(), canary={"pod": "canary", "interval": 5, "exempt": exempt})
+    step = publish_step(cluster, log=LOG)
+    errors = [it.message.partition(";")[0] for it in step.findings if it.severity == "error"]
+    assert errors == ([f"this ends the exemption of {ended}"] if ended else [])
+    assert step.status == ("rejected" if ended else "confirm")
+    assert publish_step(cluster, log=LOG, allow_fewer_exemptions=True).status == "confirm"
+
+
+@pytest.mark.parametrize(
+    ("canary", "expected"),
+    [
+        ([4, 5, 6], []),
+        ([1, 2, 4], [("error", "POD_RACKS_NARROW")] * 2),
+        ([1], [("warning", "TOO_FEW_BROKERS")]),
+    ],
+)
+def test_a_pod_in_too_few_racks_is_published_only_with_consent(canary, expected):
+    pods = {"canary": canary, "stable": [id for id in range(1, 7) if id not in canary]}
+    cluster = load(cluster_of("abcabc", {"t": [([1, 2, 3], 1)]}), pods=pods, **OTHER)
+    assert [(it.severity, it.code) for it in publish_step(cluster).findings] == expected
+    assert publish_step(cluster, allow_fewer_racks=True).status == "confirm"
+
+
 def test_publishing_shows_the_change_and_fails_after_another_publication():
     cluster = load(snapshot(), pods={"stable": [1, 2], "canary": [3, 4, 5, 6]}, **OTHER)
-    step = publish_step(cluster, log=LOG)
+    step = publish_step(cluster, log=LOG, allow_fewer_exemptions=True)
     assert (step.status, step.creation) == ("confirm", None)
     assert step.changes[1:] == ('move broker 3 from pod "stable" to pod "canary"',)
     later = log_with("rule", step.records[0].value)

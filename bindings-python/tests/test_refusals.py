@@ -1,5 +1,6 @@
 """What `apply` refuses by default, and how a run that has not done its job fails."""
 
+import json
 import pickle
 from contextlib import nullcontext
 from warnings import catch_warnings
@@ -143,3 +144,19 @@ def test_a_run_that_has_not_done_its_job_raises_with_its_result(tmp_path, monkey
     for option in ({"raise_errors": False}, {"dry_run": True}):
         assert CALLS[call](admin, journal, **option).status == raised.value.result.status == status
     assert "AlterPartitionReassignmentsRequest" not in admin.asked
+
+
+@pytest.mark.parametrize("stage", ["done", "failed"])
+def test_the_undo_of_a_rejected_deployment_does_not_undo_a_finished_one(root, tmp_path, monkeypatch, stage):
+    monkeypatch.setattr("podstripe.kafka._execute.cluster.LAG_SECONDS", 0)
+    stored = json.loads((root / "tests/compat/stored-d68981f1/deploy-failed.journal").read_text())
+    journal, text = tmp_path / "deploy.journal", json.dumps(stored | {"stage": stage})
+    journal.write_text(text)
+    admin, options = admin_with(describe_topics=[topic("orders", [1, 2])]), {"raise_errors": False, "warn": print}
+    assert deploy(admin, "true {broker}", journal, probe=False, **options).status == "rejected"
+    # The brokers of a failed deployment still need the undo.
+    kept = "deploy.1.journal" if stage == "done" else "deploy.journal"
+    assert {it.name: it.read_text() for it in tmp_path.glob("*.journal")} == {kept: text}
+    if stage == "done":
+        undone = deploy(admin, None, journal, cancel=True, undo="false {broker}", **options)
+        assert undone.status == "stopped" and undone.message.startswith("nothing was undone")

@@ -108,9 +108,9 @@ def test_a_plan_changes_only_the_operators_mark(plan, demoted):
 
 @pytest.mark.parametrize(
     ("build", "retry", "severity"),
-    [("./install {broker}", False, "error"), ("./install {broker}", True, "warning"), ("other", False, "warning")],
+    [("./install {broker}", False, "error"), ("./install {broker}", True, "warning"), ("other", False, "error")],
 )
-def test_a_deployment_without_the_journal_must_not_pass_the_same_build(build, retry, severity):
+def test_a_deployment_without_the_journal_must_not_pass_the_same_fault(build, retry, severity):
     cluster = load(stock(), SUSPECTED).to_json()
     step = deploy_step(cluster, 0, build, first=True, retry=retry, allow_uncontained=True, allow_downtime=True)
     assert findings(step) == [(severity, (1, 2, 3))]
@@ -122,7 +122,7 @@ def test_a_suspect_that_fails_the_probe_does_not_block_its_replacement():
     options = {"first": True, "has_probe": True, "allow_uncontained": True, "allow_downtime": True}
     for log, is_blocked in ((MARKED, True), (SUSPECTED, False)):
         cluster = load(stock(), log).to_json()
-        journal = deploy_step(cluster, 0, "old", **options).journal
+        journal = deploy_step(cluster, 0, "old", retry=True, **options).journal
         step = deploy_step(cluster, 0, "old", journal=journal, **options)
         for now in range(1, 5):
             step = deploy_step(cluster, now, "old", journal=step.journal, samples=samples, **options | {"first": False})

@@ -156,7 +156,7 @@ def test_apply_warns_if_a_newer_topic_stays_on_the_drained_broker():
 
 def test_a_drained_broker_is_not_called_cordoned():
     cluster = cluster_of("abcaa", BESIDE_FOUR, drained=[4])
-    causes = cluster.validate(cluster.place([Topic("new", 6, 3)], seed=1)).causes
+    causes = cluster.validate(cluster.place([Topic("new", 6, 5)], seed=1)).causes
     assert "UNAVAILABLE_BROKER" in causes and "BROKER_CORDONED" not in causes
 
 
@@ -298,10 +298,11 @@ def test_apply_elects_a_new_replica_that_had_nothing_to_copy():
         ("Connect-Cluster-Offsets", None, "error"),
         ("product-price-changelog", None, None),
         ("stock-daily-repartition", None, None),
-        ("product-changelog", "compact", None),
+        ("product-changelog", "delete", None),
+        ("balances", "compact", "error"),
         ("shop-product-changelog", "delete", None),
-        ("shop-product-changelog", "compact,delete", "warning"),
-        ("shop-join-repartition", "delete", "warning"),
+        ("shop-product-changelog", "compact,delete", "error"),
+        ("shop-join-repartition", "delete", "error"),
     ],
 )
 def test_a_topic_that_only_has_a_name_like_a_protected_one_may_grow(name, policy, severity):

@@ -138,3 +138,12 @@ def test_a_plan_is_kept_while_a_journal_with_another_name_is_unfinished():
     Path("run.journal").write_text(first_step(load(Path("cluster.json")), plan).journal)
     assert podstripe("drain", *SOURCE, "--broker-list", 4, "--save", "plan.json").code == 0
     assert Path("plan.1.json").read_text() == plan
+
+
+@pytest.mark.usefixtures("folder")
+@pytest.mark.parametrize("broker", [4, 99], ids=["planned", "failed"])
+def test_the_rollback_of_an_earlier_plan_does_not_pass_for_that_of_the_next(broker):
+    rollback = first_step(load(Path("cluster.json")), Path("plan.json")).rollback
+    Path("plan.rollback.json").write_text(rollback)
+    podstripe("drain", *SOURCE, "--broker-list", broker, "--save", "plan.json")
+    assert not Path("plan.rollback.json").exists() and Path("plan.rollback.1.json").read_text() == rollback

@@ -58,7 +58,10 @@ def test_partitions_are_added_from_the_current_count():
     assert (grown.topics["orders"].start_partition, in_pod(grown, "orders"), notes(grown)) == (6, [7], [])
     assert CLUSTER.add_partitions("orders", total_partitions=10, seed=1) == grown
     assert CLUSTER.place([Topic("orders", total_partitions=10, replication_factor=3)], seed=1) == grown
-    assert CLUSTER.validate(grown).counts["error"] == 0
+    # The topic is compacted.
+    assert [it.code for it in CLUSTER.validate(grown).findings if it.severity == "error"] == ["PROTECTED_TOPIC"]
+    allowed = CLUSTER.add_partitions("orders", 4, seed=1, allow_protected_growth=True)
+    assert CLUSTER.validate(allowed).counts["error"] == 0
     assert CLUSTER.after(grown).add_partitions("orders", 1).topics["orders"].start_partition == 10
     assert pickle.loads(pickle.dumps(grown)) == grown
 

@@ -1191,6 +1191,8 @@ class Methods(Loaded):
         withdraw: bool | None = None,
         revision: str | None = None,
         ignore_cluster_rule: bool | None = None,
+        allow_fewer_exemptions: bool | None = None,
+        allow_fewer_racks: bool | None = None,
         by: str | None = None,
         at: str | None = None,
     ) -> PublishStep:
@@ -1207,6 +1209,8 @@ class Methods(Loaded):
             withdraw: Whether to withdraw the rules.
             revision: The `revision` of the step that the user has confirmed.
             ignore_cluster_rule: Whether to replace records that cannot be read.
+            allow_fewer_exemptions: Whether the rules may end an exemption that is published.
+            allow_fewer_racks: Whether the pods may spread partitions over fewer racks than the cluster could.
             by: Who publishes, for readers to display.
             at: The current time, for readers to display.
         """

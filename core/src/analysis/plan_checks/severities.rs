@@ -4,7 +4,10 @@
 
 use alloc::{borrow::Cow, vec::Vec};
 
-use super::change::{Known, Purpose};
+use super::{
+    change::{Known, Purpose},
+    marked_brokers::implied_goal,
+};
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, Severity, Topics, located,
@@ -105,7 +108,9 @@ impl Grader<'_> {
             (Code::ObserversLost | Code::DirectoryMove, Apply(_)) => Severity::Error,
             // The plan may be older than the drain, or come from Kafka's placer.
             (Code::DrainedBroker, Plan) => Severity::Warning,
-            (Code::DrainedBroker, Apply(_) | Create(_)) => Severity::Error,
+            (Code::DrainedBroker, Apply(_) | Create(_)) => {
+                unless_accepted(implied_goal(self.rows, self.topics, self.known.retiring(), goal).is_some())
+            }
             // A run keeps every disk under the limit, and sends as many requests as it takes.
             (Code::DiskPeak | Code::RequestTooLarge, Apply(_) | Create(_)) => return Ok(None),
             (Code::NoOp | Code::PlanChangesNothing, Apply(consent)) if consent.running_moves => {

@@ -5,11 +5,16 @@ use podstripe::execute::{ActionKind, StepStatus};
 use super::{deployer::Deployer, simulator::Partition};
 
 #[test]
-fn a_new_topic_with_too_few_replicas_is_named_and_fails_no_deployment() {
+fn a_new_topic_with_too_few_replicas_delays_a_restart_until_downtime_is_allowed() {
     for rows in [&[&[1][..]][..], &[&[1, 2]]] {
         let mut deployer = Deployer { min_isr: 0, ..Deployer::new() };
         deployer.reach_soak();
         deployer.kafka = deployer.kafka.clone().with("new", rows, 0);
+        let step = deployer.finish();
+        assert!(step.message.contains("too few replicas to stay available: new; raise"), "{step:?}");
+        assert_eq!((step.status, step.deployed), (StepStatus::Stopped, vec![4, 5, 6]));
+
+        deployer.request.allow_downtime = true;
         let step = deployer.until(|it| it.message.starts_with("deploying to broker 1"));
         assert!(step.message.ends_with("too few replicas to stay available: new"), "{step:?}");
         assert_eq!(deployer.finish().status, StepStatus::Done);

@@ -202,8 +202,9 @@ fn canary_only_leaves_the_broker_restricted_until_the_deployment_goes_on_or_is_c
         (request.canary_only, request.leader_canary) = (false, false);
         (request.cancel, request.has_undo) = (cancel, has_undo);
         if !cancel {
-            let step = deployer.until(|_| true);
+            let step = deployer.until(|step| step.seconds_left.is_some());
             assert_eq!((step.seconds_left, step.actions), (Some(40), vec![]));
+            assert_eq!(deployer.brokers(ActionKind::Restart), [2, 2]);
         }
         assert_eq!(deployer.finish().status, if cancel { StepStatus::Cancelled } else { StepStatus::Done });
         assert_restored(&deployer);

@@ -128,3 +128,16 @@ fn no_step_stops_two_replicas_although_min_isr_would_allow_it() {
     deployer.request.at_once = Some(3);
     assert_eq!(deployer.finish().status, StepStatus::Done);
 }
+
+#[test]
+fn after_canary_only_the_canary_gets_the_build_again_unless_a_command_verifies_it() {
+    for (has_verify, restarted) in [(false, &[4, 5, 6, 4, 5, 6, 1, 2, 3][..]), (true, &[4, 5, 6, 1, 2, 3])] {
+        let mut deployer = Deployer::new();
+        (deployer.request.canary_only, deployer.request.has_verify) = (true, has_verify);
+        deployer.until(|step| step.awaits_promotion);
+        deployer.crash();
+        deployer.request.canary_only = false;
+        assert_eq!(deployer.finish().status, StepStatus::Done);
+        assert_eq!(deployer.brokers(ActionKind::Restart), restarted);
+    }
+}
