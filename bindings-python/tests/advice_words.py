@@ -1,6 +1,7 @@
 """How Python spells the advice in the tables that all engines share."""
 
 PHRASES = {
+    "place it with allowProtectedGrowth": "place it with allow_protected_growth=True",
     "Set bytesOnly to": "Set bytes_only=True to",
     "set partial to": "set partial=True to",
     "set exempt.internal if": "set exempt=Exemptions(internal=True) if",

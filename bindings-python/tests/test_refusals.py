@@ -149,6 +149,7 @@ def test_a_run_that_has_not_done_its_job_raises_with_its_result(tmp_path, monkey
 @pytest.mark.parametrize("stage", ["done", "failed"])
 def test_the_undo_of_a_rejected_deployment_does_not_undo_a_finished_one(root, tmp_path, monkeypatch, stage):
     monkeypatch.setattr("podstripe.kafka._execute.cluster.LAG_SECONDS", 0)
+    monkeypatch.setattr("podstripe.kafka._execute.view.avoiding", lambda *_: nullcontext())
     stored = json.loads((root / "tests/compat/stored-d68981f1/deploy-failed.journal").read_text())
     journal, text = tmp_path / "deploy.journal", json.dumps(stored | {"stage": stage})
     journal.write_text(text)

@@ -63,7 +63,7 @@ def test_the_tutorial(tmp_path, changes):
         good, bad, with_pod = deployed[:6], deployed[6:8], deployed[8:]
         # The bad build reached one broker, and was undone there.
         assert sorted(good) == sorted(box.cluster.racks) and bad[0] == bad[1] and not any(box.cluster.builds.values())
-        assert with_pod[:3] == pods["canary"] and sorted(with_pod[3:]) == pods["stable"]
+        assert with_pod[:3] == sorted(with_pod[3:6]) == pods["canary"] and sorted(with_pod[6:]) == pods["stable"]
         box.writer.__exit__(None, None, None)
         failed = Counter(failure.partition(":")[0] for failure in box.writer.failures)
         assert set(failed) == chosen
