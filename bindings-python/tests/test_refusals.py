@@ -153,7 +153,11 @@ def test_the_undo_of_a_rejected_deployment_does_not_undo_a_finished_one(root, tm
     stored = json.loads((root / "tests/compat/stored-d68981f1/deploy-failed.journal").read_text())
     journal, text = tmp_path / "deploy.journal", json.dumps(stored | {"stage": stage})
     journal.write_text(text)
-    admin, options = admin_with(describe_topics=[topic("orders", [1, 2])]), {"raise_errors": False, "warn": print}
+    orders = topic("orders", [1, 2])
+    orders["partitions"][0]["leader_epoch"] = 0
+    admin, options = admin_with(describe_topics=[orders]), {"raise_errors": False, "warn": print}
+    admin._manager.cluster.brokers = list
+    admin.config["bootstrap_servers"] = "127.0.0.1:1"
     assert deploy(admin, "true {broker}", journal, probe=False, **options).status == "rejected"
     # The brokers of a failed deployment still need the undo.
     kept = "deploy.1.journal" if stage == "done" else "deploy.journal"

@@ -62,7 +62,7 @@ codes! {
         DiskUseHigh = "DISK_USE_HIGH",
         /// A recommended pod has a doubtful broker, or `enforce` skips partitions that only such a broker could take.
         DoubtfulBroker = "DOUBTFUL_BROKER",
-        /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` and `generate` warn if the plan was not made to use it.
+        /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` rejects a plan that uses it without need, and does not return it to service.
         DrainedBroker = "DRAINED_BROKER",
         /// A broker that is being emptied keeps replicas. It is an info in an audit, and if a limit has cut the plan short. At the end of any other drain, it is an error.
         DrainIncomplete = "DRAIN_INCOMPLETE",
@@ -190,7 +190,7 @@ codes! {
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
         /// The probe cannot run, so some or all brokers would not be tested as a client.
         ProbeUnavailable = "PROBE_UNAVAILABLE",
-        /// A topic grows although Kafka, podstripe or a shared service depends on its partition count, or is created by hand.
+        /// A topic grows although it is compacted, or Kafka, podstripe or a service depends on its partition count. Or it is created by hand.
         ProtectedTopic = "PROTECTED_TOPIC",
         /// A voter of the controller quorum is down or behind, or one failure, restart or shutdown could take the majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
@@ -348,7 +348,9 @@ impl FindingCode {
             | Self::ThrottleTooLow
             | Self::TooFewBrokers => &[Error, Warning],
             Self::DrainIncomplete
+            | Self::DrainedBroker
             | Self::IsolationBroken
+            | Self::PodRacksNarrow
             | Self::RacksNarrow
             | Self::MinIsrNeedsAllReplicas
             | Self::NoIsolatedPartition
@@ -358,14 +360,12 @@ impl FindingCode {
             Self::DirectoriesUnknown
             | Self::InternalTopics
             | Self::DiskGrowth
-            | Self::DrainedBroker
             | Self::PreferredLeaderUnavailable
             | Self::LeaderSkew
             | Self::LimitTooLow
             | Self::LittleBenefit
             | Self::NoSpareBroker
             | Self::PodDependency
-            | Self::PodRacksNarrow
             | Self::IsrUnknown
             | Self::MinIsrUnknown
             | Self::SizesUnknown

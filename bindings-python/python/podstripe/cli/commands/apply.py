@@ -11,7 +11,16 @@ import typer
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import MeasureWrites
 from ..framework.options import LIMITS, argument, file, number, option, seconds
-from ..framework.session import (AcceptLosses, AllowFewerRacks, AllowSuspectLeaders, IgnoreClusterRule, Session, TakeOver, changing, resumable)
+from ..framework.session import (
+    AcceptLosses,
+    AllowFewerRacks,
+    AllowSuspectLeaders,
+    IgnoreClusterRule,
+    Session,
+    TakeOver,
+    changing,
+    resumable,
+)
 from ..framework.shared import RunThrottle, throttle_arguments
 from ..framework.topic_configs import TopicConfig, configs_of
 from ..io.files import STANDARD_INPUT, name_of, read_text
