@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from ..._file_names import backup_path, rollback_path
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import MeasureWrites
 from ..framework.options import LIMITS, argument, file, number, option, seconds
@@ -123,7 +124,6 @@ def apply(
     ):
         from ...kafka import apply as run
         from ...kafka._execute.outcome import has_succeeded
-        from ...kafka._execute.rollback import backup_path, rollback_path
 
         def costs(step: ApplyStep) -> Impact | None:
             return None if step.plan is None or session.as_json else cluster.impact(step.plan, throttle=step.throttle)

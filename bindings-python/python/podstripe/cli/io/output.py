@@ -11,6 +11,7 @@ from contextlib import contextmanager, redirect_stdout, suppress
 from pathlib import Path
 
 from ..._atomic import replacing
+from ..._file_names import backup_path, numbered_path, rollback_path
 from ..._files import text_of
 from ..._native import is_unfinished
 from ..errors import CommandError
@@ -93,8 +94,6 @@ def written_to(path: Path | None, option: str = "--output", *, is_rollback: bool
 
 
 def _keep_earlier(path: Path, replacement: Path) -> None:
-    from ...kafka._execute.rollback import backup_path
-
     if backup := backup_path(path, replacement.read_text(encoding="utf-8").strip()):
         shutil.copy(path, backup)
         say(f"the earlier {path} is kept as {backup}")
@@ -106,9 +105,8 @@ def set_aside(plan: Path | None, *, is_replaced: bool = False) -> None:
     That is the rollback, and also the plan if no new one replaces it."""
     if plan is None or plan == STANDARD_INPUT or not plan.name:
         return
-    from ...kafka._execute.rollback import numbered_path, rollback_path
-
-    for path in (rollback_path(journal_of(plan)), *[plan] * (not is_replaced)):
+    rollback = rollback_path(journal_of(plan))
+    for path in [rollback] if is_replaced else [rollback, plan]:
         # A link may be /dev/stdout.
         if os.path.isfile(path) and not os.path.islink(path):
             with suppress(OSError):

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..._calls import deploy_step
+from ..._file_names import numbered_path
 from ..._native import is_deployed
 from ..._reads import PROBE_TOPIC
 from .._admin import AdminLike, Connect
@@ -25,7 +26,6 @@ from .lease import Lease, is_overruled
 from .outcome import failure, has_succeeded
 from .preparation import Preparation
 from .prober import Prober, delete_topic
-from .rollback import numbered_path
 from .view import View, unreadable
 from .watch import Watch
 

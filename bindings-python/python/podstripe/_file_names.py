@@ -1,0 +1,29 @@
+"""Names the rollback of a run, and the numbered files that keep what an earlier run has left."""
+
+from __future__ import annotations
+
+import os
+from itertools import count
+from pathlib import Path
+
+
+def rollback_path(journal: Path) -> Path:
+    """Returns the rollback file of a run: `plan.rollback.json` for `plan.journal`."""
+    return journal.with_name(f"{journal.name.removesuffix('.journal')}.rollback.json")
+
+
+def backup_path(path: Path, rollback: str) -> Path | None:
+    """Returns the new name for the file at `path`, or `None` if there is no other rollback to keep."""
+    try:
+        if not path.is_file() or path.read_bytes().strip() == rollback.encode():
+            return None
+    except OSError:
+        # An unreadable file is kept too.
+        pass
+    return numbered_path(path)
+
+
+def numbered_path(path: Path) -> Path:
+    """Returns the first unused name with a number: `plan.1.json` for `plan.json`."""
+    numbered = (path.with_suffix(f".{number}{path.suffix}") for number in count(1))
+    return next(it for it in numbered if not os.path.lexists(it))
