@@ -10,6 +10,7 @@ from kafka_admins import kafka_python
 from sized_clusters import cluster_of, in_kafkas_format
 
 from podstripe import (
+    Canary,
     PlacementError,
     _native,
     apply_step,
@@ -22,6 +23,7 @@ from podstripe import (
     publish_step,
 )
 from podstripe.kafka import ExecutionError, read
+from podstripe.kafka._execute.publish import _amended
 
 LOG = json.loads((Path(__file__).parents[2] / "tests/compat/rule-topic-1.json").read_text())
 TOPIC = "__podstripe_rule"
@@ -187,6 +189,12 @@ def test_a_published_exemption_ends_only_with_consent(exempt, ended):
     assert errors == ([f"this ends the exemption of {ended}"] if ended else [])
     assert step.status == ("rejected" if ended else "confirm")
     assert publish_step(cluster, log=LOG, allow_fewer_exemptions=True).status == "confirm"
+
+
+@pytest.mark.parametrize("canary", [Canary("canary", 5), Canary(interval=5), {"pod": "canary", "interval": 5}])
+def test_a_new_interval_keeps_the_published_exemptions(canary):
+    step = publish_step(load(snapshot(), canary=_amended(canary, snapshot(), keeps_exemptions=True)), log=LOG)
+    assert step.message == 'publish pod "canary" with interval 5, except internal topics, secret'
 
 
 @pytest.mark.parametrize(

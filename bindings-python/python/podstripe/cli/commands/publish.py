@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Annotated
 
-from ... import Canary, Cluster, load
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import KafkaVersion, RacksFile
 from ..framework.groups import Without, flags_of, options_of
@@ -45,8 +44,8 @@ def publish(
 
     Shows the change and asks, then writes it to the compacted topic __podstripe_rule, which it creates if necessary.
     From then on, every command finds the rule without any file, and only one apply, deploy or enforce changes the
-    cluster at a time. Pods or rules that are not given stay as they are, and so do the exemptions of a rule whose
-    interval you change with --canary-interval.
+    cluster at a time. Pods or rules that are not given stay as they are, and so do the exemptions of a canary
+    rule that states none.
     No partition moves.
     The topic also records retiring and demoted brokers, with or without a rule. apply does that for its own plans.
 
@@ -88,8 +87,6 @@ def publish(
     ):
         from ...kafka import publish as store
 
-        if is_typed("--canary-interval"):
-            given["canary"] = _amended(given["canary"], load(live.read(["brokers"])))
         step = store(
             live.admin,
             withdraw=withdraw,
@@ -112,12 +109,3 @@ def publish(
         log.write_review(step)
     say("nothing was changed")
     return 0 if session.dry_run else FOUND
-
-
-def _amended(canary: Canary, cluster: Cluster) -> Canary:
-    """Returns a rule with the published pod and exemptions in place of those that it lacks."""
-    published = cluster.summary.settings and cluster.summary.settings.published
-    rules = [it for it in published.rules if it.interval and canary.pod in (None, it.pod)] if published else []
-    if len(rules) != 1:
-        return canary
-    return Canary(rules[0].pod, canary.interval, canary.exempt or rules[0].exempt)

@@ -6,10 +6,11 @@ import time
 import warnings
 from collections.abc import Callable, Mapping
 from contextlib import closing
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from ... import Canary
 from ..._calls import load, publish_step
 from .._admin import AdminLike
 from .._rule_topic import RuleTopic
@@ -46,9 +47,9 @@ def publish(
 ) -> PublishStep:
     """Stores pods and rules in the cluster through a kafka-python `KafkaAdminClient`, so that every client finds them.
 
-    `pods`, `canary`, `rules` and `cluster_id` are as for `podstripe.load`. What is not given stays as it is published.
-    A rule that lacks a published exemption needs `allow_fewer_exemptions`, and a pod in too few racks needs
-    `allow_fewer_racks`.
+    `pods`, `canary`, `rules` and `cluster_id` are as for `podstripe.load`. What is not given stays as it is published,
+    including the pod and the exemptions of `canary`. To end an exemption, pass `allow_fewer_exemptions`. A pod in too
+    few racks needs `allow_fewer_racks`.
     `retiring` and `demoted` add to the brokers that the cluster records as such, and need no rule.
     With `withdraw`, the cluster has no rule afterwards. The first call creates the topic `__podstripe_rule`, or
     replicates and compacts one that holds no rule yet.
@@ -69,8 +70,9 @@ def publish(
 
     def observe() -> Callable[..., PublishStep]:
         now = cluster.observe(sizes=False)
+        rule = None if canary is None else _amended(canary, now, keeps_exemptions=not allow_fewer_exemptions)
         wanted = load(
-            now, pods=pods, canary=canary, rules=rules, cluster_id=cluster_id, retiring=retiring, demoted=demoted
+            now, pods=pods, canary=rule, rules=rules, cluster_id=cluster_id, retiring=retiring, demoted=demoted
         )
         if problem := cluster.rule_facts.get("ruleProblem"):
             raise ExecutionError(problem)
@@ -128,3 +130,18 @@ def publish(
         while (last := retrying(cluster, write)) is None:
             continue
     return checked(last)
+
+
+def _amended(canary: CanaryLike, snapshot: str, *, keeps_exemptions: bool) -> CanaryLike:
+    """Returns a rule with the published pod and exemptions in place of those that it lacks."""
+    if not isinstance(canary, Canary | Mapping):
+        return canary
+    given: dict[str, Any] = dict(asdict(canary) if isinstance(canary, Canary) else canary)
+    settings = load(snapshot).summary.settings
+    published = settings.published.rules if settings and settings.published else ()
+    rules = [it for it in published if it.interval and given.get("pod") in (None, it.pod)]
+    if len(rules) != 1:
+        return canary
+    if keeps_exemptions and given.get("exempt") is None:
+        given["exempt"] = rules[0].exempt
+    return given | {"pod": rules[0].pod}
