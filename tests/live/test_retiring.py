@@ -31,6 +31,9 @@ def shell(shell):
     until("orders is listed", lambda: "orders" in topics(shell))
     yield shell
     if internal:
+        # This ends the retirements, which would keep the replicas from their old brokers.
+        shell(f"kafka-topics.sh --delete --if-exists --topic __podstripe_rule {AT}")
+        until("the rule topic is gone", lambda: "__podstripe_rule" not in topics(shell))
         (shell.folder / "internal.json").write_text(json.dumps({"version": 1, "partitions": internal}))
         apply(shell, "internal.json")
 
