@@ -295,6 +295,7 @@ fn exhaustive_a_run_that_is_killed_at_any_step_restores_the_order() {
         }
         deployer.crash();
         (deployer.request.cancel, deployer.request.has_undo) = (ending >= 2, ending < 4);
+        deployer.request.allow_suspect_leaders = !deployer.request.has_undo;
         let step = deployer.finish();
         let expected = if ending >= 2 { StepStatus::Cancelled } else { StepStatus::Stopped };
         assert_eq!(step.status, expected, "{second} {ending}: {}", step.message);

@@ -145,8 +145,9 @@ test("C5: no advice of the library names an option that the page lacks", () => {
   const table = /const PHRASES[^]*?\n\];/.exec(read("core/src/spelling.rs"))[0];
   const phrases = [...table.matchAll(/(?<!&)\[\s*"([^"]+)",/g)].map(([, phrase]) => phrase);
   assert.ok(phrases.length > 20);
-  // The page never looks for strays, generates a plan, creates topics, deploys, or reads a folder of topics.
-  const unreachable = /containsAllReplicas|rackAware|replicationFactor$|acceptChanges|allowUnseenCluster|takeOver/;
+  // The page never looks for strays, generates a plan, creates topics, publishes, deploys, or reads a folder of topics.
+  const unreachable =
+    /containsAllReplicas|rackAware|replicationFactor$|acceptChanges|allowUnseenCluster|takeOver|allowSuspectLeaders|allowFewer|resume with/;
   for (const phrase of phrases.filter((own) => !unreachable.test(own))) {
     const message = phrase.startsWith("(voters")
       ? `give its voters ${phrase} no broker is a controller) or the output`
