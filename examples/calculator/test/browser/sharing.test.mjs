@@ -40,7 +40,8 @@ test("a link and a file carry the cluster, and can be redacted", async (context)
   const { hash } = new URL(await copied(page, "Copy link"));
   assert.doesNotMatch(JSON.stringify(model.fieldsOf(hash)), secrets);
   const other = await open(context, hash);
-  assert.equal(await screenOf(other), await screenOf(page));
+  // The topic is compacted, so an error names it.
+  assert.equal(await screenOf(other), (await screenOf(page)).replace("orders:", "topic-1:"));
 
   await drop(other, { "podstripe.json": file });
   await other.waitForFunction(() => document.querySelector("placement-calculator").state.cluster.inputs.length === 3);
