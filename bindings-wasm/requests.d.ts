@@ -157,8 +157,15 @@ export interface ApplyStepRequest {
   allowFewerRacks?: boolean | null;
   /** Whether the plan may make a broker the leader that a deployment has put in doubt. */
   allowSuspectLeaders?: boolean | null;
+  /**
+   * Whether a plan may give replicas to a retiring broker, although its goal does not return that broker to
+   * service.
+   */
+  allowRetiringBrokers?: boolean | null;
   /** Whether the cluster has no rule topic in use, and the driver can create the one in the step's `ruleTopic`. */
   createsRuleTopic?: boolean | null;
+  /** Why the driver cannot create that topic. A deployment, or a plan that retires a broker, is then rejected. */
+  ruleTopicProblem?: string | null;
 }
 
 export interface AssignPartitionsRequest {
@@ -553,7 +560,7 @@ export interface DeployStepRequest {
   leaderCanaryBroker?: number | null;
   /** Whether the cluster has no rule topic in use, and the driver can create the one in the step's `ruleTopic`. */
   createsRuleTopic?: boolean | null;
-  /** Why the driver cannot create the rule topic. The deployment is then rejected. */
+  /** Why the driver cannot create that topic. A deployment, or a plan that retires a broker, is then rejected. */
   ruleTopicProblem?: string | null;
   /** The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster. */
   address?: string | null;

@@ -44,7 +44,7 @@ mod _native {
     #[pymodule_export]
     use crate::spelling::spell_for_command;
     #[pymodule_export]
-    use crate::texts::{is_deployed, is_unfinished, parse_size, yaml_as_json};
+    use crate::texts::{is_deployed, is_outdated_rollback, is_unfinished, parse_size, yaml_as_json};
     /// The names of the settings in `podstripe.toml`.
     #[pymodule_export]
     const SETTINGS: &[&str] = podstripe::formats::SettingsFile::NAMES;

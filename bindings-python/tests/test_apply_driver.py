@@ -1,6 +1,7 @@
 """The driver of `apply` on a mock admin client: damaged journals, lagging brokers, and what it reads."""
 
 import json
+from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import Mock
 
@@ -8,13 +9,16 @@ import pytest
 from kafka import TopicPartition
 from kafka.errors import InvalidConfigurationError, SaslAuthenticationFailedError, UnknownBrokerIdError
 from kafka_admins import kafka_python
+from test_cli import podstripe
 
-from podstripe import PlacementError, apply_step
+from podstripe import PlacementError, apply_step, load
 from podstripe.kafka import ExecutionError, apply, read
 from podstripe.kafka._connection.oauth import NO_TOKEN
 from podstripe.kafka._execute import cluster
 from podstripe.kafka._execute.apply import _Driver
 from podstripe.kafka._execute.cluster import Cluster
+from podstripe.kafka._execute.outcome import failure
+from podstripe.kafka._execute.preparation import Preparation
 
 
 @pytest.fixture(autouse=True)
@@ -201,6 +205,92 @@ def test_a_plan_with_the_same_name_keeps_the_earlier_rollback(gives_way, tmp_pat
             apply(admin, plan(start[::-1], start), tmp_path / "plan.journal", progress=stop, gives_way=gives_way)
     saved = {it.name: json.loads(it.read_text())["partitions"][0]["replicas"] for it in tmp_path.glob("*.json")}
     assert saved == {"plan.rollback.json": [1, 2], "plan.rollback.1.json": [2, 1]}
+
+
+@pytest.fixture
+def after_a_run(tmp_path, monkeypatch):
+    """Returns a cluster on which plan.json has run, and has left its journal and its rollback."""
+    monkeypatch.chdir(tmp_path)
+    Path("plan.json").write_text(plan([2, 1], [1, 2]))
+    before = read(admin_with(describe_topics=[topic("orders", [1, 2])]), ["brokers", "topics"])
+    step = apply_step(before, 0, plan=Path("plan.json"), first=True)
+    Path("plan.rollback.json").write_text(step.rollback)
+    Path("plan.journal").write_text(step.journal)
+    admin = admin_with(describe_topics=[topic("orders", [2, 1])])
+    assert apply(admin, Path("plan.json"), "plan.journal").status == "done"
+    return admin
+
+
+@pytest.mark.parametrize(
+    ("given", "ending"),
+    [
+        (plan([1], [2]), "rejected"),
+        (plan([1, 2], [2, 1], "missing"), "rejected"),
+        (plan([2, 1], [1]), "done"),
+        (plan([1, 2], [], "new"), "confirm"),
+        ("", "unreadable"),
+        (Path("missing.json"), "unreadable"),
+    ],
+)
+def test_a_plan_that_saves_no_rollback_does_not_inherit_the_previous_one(after_a_run, given, ending):
+    rollback = Path("plan.rollback.json").read_text()
+    after_a_run.answers["create_topics"] = {"topics": []}
+    try:
+        status = apply(after_a_run, given, "plan.journal", confirm=lambda _: False, raise_errors=False).status
+    except (PlacementError, OSError):
+        status = "unreadable"
+    assert status == ending
+    assert not Path("plan.rollback.json").exists() and Path("plan.rollback.1.json").read_text() == rollback
+
+
+@pytest.mark.parametrize("case", ["same plan", "lost journal", "itself", "dry run", "cancel", "unfinished"])
+def test_a_rollback_keeps_its_name_while_it_is_needed(after_a_run, case):
+    files = {"same plan": "plan.json", "lost journal": "plan.json", "itself": "plan.rollback.json"}
+    given = Path(files[case]) if case in files else plan([1], [2])
+    if case == "lost journal":
+        Path("plan.journal").unlink()
+    if case == "unfinished":
+        now = read(after_a_run, ["brokers", "topics"])
+        Path("plan.journal").write_text(apply_step(now, 0, plan=plan([1, 2], [2, 1])).journal)
+    options = {"dry_run": case == "dry run", "cancel": case == "cancel"}
+    apply(after_a_run, given, "plan.journal", confirm=lambda _: False, raise_errors=False, **options)
+    assert [it.name for it in Path().glob("plan.rollback*")] == ["plan.rollback.json"]
+
+
+@pytest.mark.parametrize("text", [plan([1], [2]), "", None], ids=["other", "empty", "deleted"])
+@pytest.mark.usefixtures("after_a_run")
+def test_the_command_renames_the_previous_rollback_before_it_connects(text):
+    Path("plan.json").unlink()
+    if text is not None:
+        Path("plan.json").write_text(text)
+    ended = podstripe("apply", "plan.json", "--yes")
+    assert ended.code == 2 and "the earlier plan.rollback.json is now plan.rollback.1.json" in ended.err
+
+
+@pytest.mark.parametrize(
+    ("goal", "options", "status"),
+    [
+        ("drain", {}, "rejected"),
+        ("drain", {"allow_uncoordinated": True}, "confirm"),
+        ("drain", {"retiring": [3]}, "confirm"),
+        ("demote", {}, "confirm"),
+    ],
+)
+def test_a_retirement_that_may_not_be_recorded_needs_consent(goal, options, status, tmp_path, monkeypatch):
+    def deny(_):
+        raise ExecutionError("permission denied: this user needs Create on topic __podstripe_rule")
+
+    monkeypatch.setattr(Preparation, "check", deny)
+    brokers = [{"broker_id": id, "host": "b", "port": id, "rack": "a", "is_fenced": False} for id in (1, 2, 3)]
+    admin = admin_with(
+        describe_cluster={"cluster_id": "x", "controller_id": 1, "brokers": brokers},
+        describe_topics=[topic("orders", [3, 1])],
+    )
+    now = load(read(admin, ["brokers", "topics"]))
+    planned = now.drain(3) if goal == "drain" else now.balance_leaders([3])
+    step = apply(admin, planned, tmp_path / "plan.journal", dry_run=True, unthrottled=True, warn=print, **options)
+    assert (step.status, step.rule_topic) == (status, None)
+    assert ("LEASE_UNAVAILABLE: pass allow_uncoordinated=True" in str(failure(step))) == (status == "rejected")
 
 
 def test_the_records_of_a_goal_are_those_after_the_question():

@@ -8,12 +8,13 @@ from test_balance import GB
 from test_goals import RACKS, TOPICS
 
 from podstripe import Canary, apply_step, load
+from podstripe.kafka._execute.outcome import failure
 
 WITH_OFFSETS = TOPICS | {"__consumer_offsets": [([1, 2, 3], GB)]}
 
 
-def first_step(cluster, plan):
-    step = apply_step(cluster.to_json(), 0, plan=plan, first=True)
+def first_step(cluster, plan, **options):
+    step = apply_step(cluster.to_json(), 0, plan=plan, first=True, **options)
     assert step.status == "confirm"
     return step
 
@@ -32,7 +33,7 @@ def retiring(cluster):
 
 @pytest.mark.parametrize("is_saved", [True, False])
 @pytest.mark.parametrize("job", ["rollback", "fill"])
-def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service(job, is_saved):
+def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service_with_consent(job, is_saved):
     cluster = cluster_of(RACKS, TOPICS)
     drain = cluster.drain([3, 4])
     drained = cluster.after(drain)
@@ -40,7 +41,8 @@ def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service(job,
     plan = drained.save_plan(in_kafkas_format(plan)) if is_saved else in_kafkas_format(plan)
     if is_saved:
         assert json.loads(plan)["podstripePlan"] == 1
-    step = first_step(drained, plan)
+    assert apply_step(drained.to_json(), 0, plan=plan, first=True).status == "rejected"
+    step = first_step(drained, plan, allow_retiring_brokers=True)
     assert records(step) == [(f"drained/{id}", None) for id in (3, 4) if id not in left]
     [finding] = said(step, "DRAINED_BROKER")
     assert finding.severity == "warning" and finding.message.endswith("so the plan ends the retirement")
@@ -54,6 +56,15 @@ def test_a_plan_that_is_older_than_a_retirement_does_not_end_it():
     assert step.status == "rejected" and retiring(cluster.after(plan)) == [10]
     [finding] = said(step, "DRAINED_BROKER")
     assert "broker 10, which is retiring; the plan does not end the retirement" in finding.message
+
+
+def test_an_older_plan_that_fills_a_new_broker_does_not_end_its_retirement_by_default():
+    cluster = cluster_of(RACKS + "a", TOPICS)
+    plan = in_kafkas_format(cluster.fill([10]))
+    for given in (plan, cluster.save_plan(plan)):
+        step = apply_step(cluster_of(RACKS + "a", TOPICS, drained=[10]).to_json(), 0, plan=given, first=True)
+        assert (step.status, records(step)) == ("rejected", [])
+        assert "DRAINED_BROKER: pass allow_retiring_brokers=True" in str(failure(step))
 
 
 def test_a_plan_with_another_goal_does_not_end_a_retirement():

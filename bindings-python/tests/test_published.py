@@ -155,15 +155,15 @@ def test_a_run_is_not_resumed_against_a_rule_that_was_published_since():
 
 
 def test_only_a_goal_retires_a_broker():
-    def marks(move):
-        step = apply_step(snapshot(), 0, plan=move, first=True)
+    def marks(move, **options):
+        step = apply_step(snapshot(), 0, plan=move, first=True, **options)
         assert step.status == "confirm"
         return {record.key: record.value is not None for record in step.records}
 
     replacement = load(snapshot()).drain([4], to=[6])
     assert marks(replacement) == {"drained/4": True, "drained/6": False}
     # Without its goal, the plan retires no broker. It still copies only to the retiring one.
-    assert marks(in_kafkas_format(replacement)) == {"drained/6": False}
+    assert marks(in_kafkas_format(replacement), allow_retiring_brokers=True) == {"drained/6": False}
 
 
 def test_the_rule_topic_stays_out_of_the_pod_and_moves_in_a_drain():

@@ -1566,7 +1566,9 @@ def apply_step(
     default_throttle: int | str | None = None,
     allow_fewer_racks: bool | None = None,
     allow_suspect_leaders: bool | None = None,
+    allow_retiring_brokers: bool | None = None,
     creates_rule_topic: bool | None = None,
+    rule_topic_problem: str | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -1631,8 +1633,12 @@ def apply_step(
             to 100 MB/s.
         allow_fewer_racks: Whether the plan may leave partitions in fewer racks than before.
         allow_suspect_leaders: Whether the plan may make a broker the leader that a deployment has put in doubt.
+        allow_retiring_brokers: Whether a plan may give replicas to a retiring broker, although its goal does not return
+            that broker to service.
         creates_rule_topic: Whether the cluster has no rule topic in use, and the driver can create the one in the
             step's `rule_topic`.
+        rule_topic_problem: Why the driver cannot create that topic. A deployment, or a plan that retires a broker, is
+            then rejected.
     """
     result: ApplyStep = call("applyStep", locals())
     return result
@@ -1764,7 +1770,8 @@ def deploy_step(
         leader_canary_broker: The broker of the leader canary. This implies `leader_canary`.
         creates_rule_topic: Whether the cluster has no rule topic in use, and the driver can create the one in the
             step's `rule_topic`.
-        rule_topic_problem: Why the driver cannot create the rule topic. The deployment is then rejected.
+        rule_topic_problem: Why the driver cannot create that topic. A deployment, or a plan that retires a broker, is
+            then rejected.
         address: The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster.
         allow_unseen_cluster: Whether an undo may start although the cluster cannot be read, and the journal has not
             recorded `address`.

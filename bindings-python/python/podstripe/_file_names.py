@@ -3,13 +3,35 @@
 from __future__ import annotations
 
 import os
+from contextlib import suppress
 from itertools import count
 from pathlib import Path
+
+from ._dispatch import prepared
+from ._files import text_of
+from ._native import is_outdated_rollback
 
 
 def rollback_path(journal: Path) -> Path:
     """Returns the rollback file of a run: `plan.rollback.json` for `plan.journal`."""
     return journal.with_name(f"{journal.name.removesuffix('.journal')}.rollback.json")
+
+
+def set_aside_rollback(journal: Path, plan: object) -> Path | None:
+    """Renames the rollback of an earlier plan, which would pass for that of this one. Returns its new name, if any."""
+    path = rollback_path(journal)
+    if not os.path.isfile(path) or not is_outdated_rollback(_text(path), _text(journal), prepared({"plan": plan})):
+        return None
+    with suppress(OSError):
+        return path.rename(numbered_path(path))
+    return None
+
+
+def _text(path: Path) -> str:
+    """Returns the text of a file, which is empty if it cannot be read."""
+    with suppress(OSError, EOFError, UnicodeError):
+        return text_of(path)
+    return ""
 
 
 def backup_path(path: Path, rollback: str) -> Path | None:

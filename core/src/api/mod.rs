@@ -121,7 +121,7 @@ pub use documents::convert::{ConvertRequest, ParseRequest, convert, parse};
 pub use documents::merge::{Merged, MergedInput, merge};
 pub use documents::metadata::{Metadata, read_metadata};
 pub use documents::snapshot::{SnapshotRequest, snapshot};
-pub use execute::save_plan::save_plan;
+pub use execute::save_plan::{is_outdated_rollback, save_plan};
 pub use hashes::cluster::{TopicHashesRequest, topic_hashes};
 pub use hashes::single::{GroupHashRequest, HashAnswer, TopicHashRequest, group_hash, topic_hash};
 pub use impact::copy_time::{CopyTimeRequest, copy_time};

@@ -275,8 +275,19 @@ impl SavedPlan {
         plan
     }
 
+    /// Returns whether each of its partitions starts from its target in another plan.
+    pub(crate) fn undoes(&self, plan: &Self) -> bool {
+        self.partitions.iter().all(|own| {
+            let found = plan.partitions.binary_search_by_key(&own.row().key(), |it| it.row().key());
+            found
+                .ok()
+                .and_then(|at| plan.partitions.get(at))
+                .is_some_and(|it| own.from.as_ref() == Some(&it.replicas))
+        })
+    }
+
     /// Identifies the plan in a journal.
-    pub(super) fn digest(&self) -> String {
+    pub(crate) fn digest(&self) -> String {
         let configs =
             if self.topic_configs.is_empty() { String::new() } else { self.topic_configs.to_json() };
         format!("{:016x}", xxh3_64((self.partitions.to_json() + &configs).as_bytes()))

@@ -62,7 +62,7 @@ codes! {
         DiskUseHigh = "DISK_USE_HIGH",
         /// A recommended pod has a doubtful broker, or `enforce` skips partitions that only such a broker could take.
         DoubtfulBroker = "DOUBTFUL_BROKER",
-        /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` rejects a plan that uses it without need, and does not return it to service.
+        /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` rejects a plan that uses it, unless the plan's goal returns it to service.
         DrainedBroker = "DRAINED_BROKER",
         /// A broker that is being emptied keeps replicas. It is an info in an audit, and if a limit has cut the plan short. At the end of any other drain, it is an error.
         DrainIncomplete = "DRAIN_INCOMPLETE",
@@ -102,7 +102,7 @@ codes! {
         LeadersNotPreferred = "LEADERS_NOT_PREFERRED",
         /// A broker has far more preferred leaders than the most even share that the replicas allow.
         LeaderSkew = "LEADER_SKEW",
-        /// A deployment cannot create the rule topic, so other runs would see neither it nor its suspects.
+        /// A run cannot create the rule topic, so other runs would not see a deployment, its suspects, or the brokers that a plan retires.
         LeaseUnavailable = "LEASE_UNAVAILABLE",
         /// Partitions move out of their current pod, and no rule is given.
         LeavesPod = "LEAVES_POD",

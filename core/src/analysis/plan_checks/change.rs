@@ -48,6 +48,7 @@ pub(crate) struct Consent {
     pub(crate) blocked_writes: bool,
     pub(crate) fewer_racks: bool,
     pub(crate) suspect_leaders: bool,
+    pub(crate) retiring_brokers: bool,
     /// Whether the run takes over moves that are in progress. Its question says so.
     pub(crate) running_moves: bool,
     /// Whether this only predicts what a run would say. The run then reads configs that this input may lack.

@@ -49,7 +49,7 @@ pub(super) fn refilled(
 /// Returns the goal of a plan that states none and copies only to retiring brokers: it returns them to service.
 ///
 /// That is how version 0.5 saved a fill and the rollback of a drain, and how Kafka's format has both. A plan that is merely
-/// older than a drain has other receivers too, and leaves the broker retiring.
+/// older than the retirement can look the same, so running one needs consent.
 pub(crate) fn implied_goal(
     moves: &[Row<'_>],
     topics: &Topics<'_>,

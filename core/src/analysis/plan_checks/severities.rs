@@ -4,10 +4,7 @@
 
 use alloc::{borrow::Cow, vec::Vec};
 
-use super::{
-    change::{Known, Purpose},
-    marked_brokers::implied_goal,
-};
+use super::change::{Known, Purpose};
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, Severity, Topics, located,
@@ -108,8 +105,8 @@ impl Grader<'_> {
             (Code::ObserversLost | Code::DirectoryMove, Apply(_)) => Severity::Error,
             // The plan may be older than the drain, or come from Kafka's placer.
             (Code::DrainedBroker, Plan) => Severity::Warning,
-            (Code::DrainedBroker, Apply(_) | Create(_)) => {
-                unless_accepted(implied_goal(self.rows, self.topics, self.known.retiring(), goal).is_some())
+            (Code::DrainedBroker, Apply(consent) | Create(consent)) => {
+                unless_accepted(consent.retiring_brokers)
             }
             // A run keeps every disk under the limit, and sends as many requests as it takes.
             (Code::DiskPeak | Code::RequestTooLarge, Apply(_) | Create(_)) => return Ok(None),

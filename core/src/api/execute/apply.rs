@@ -72,6 +72,8 @@ const SAFEGUARDS: &[Declared] = fields! {
     allow_fewer_racks: "flag",
     /// Whether the plan may make a broker the leader that a deployment has put in doubt.
     allow_suspect_leaders: "flag",
+    /// Whether a plan may give replicas to a retiring broker, although its goal does not return that broker to service.
+    allow_retiring_brokers: "flag",
 };
 
 pub(crate) const SIGNATURE: Signature = Signature {
@@ -142,7 +144,11 @@ impl ApplyRequest {
             default_throttle: rate("defaultThrottle")?,
             allow_fewer_racks: object.flag_or("allowFewerRacks", false)?,
             allow_suspect_leaders: object.flag_or("allowSuspectLeaders", false)?,
+            allow_retiring_brokers: object.flag_or("allowRetiringBrokers", false)?,
             creates_rule_topic: object.flag_or("createsRuleTopic", false)?,
+            rule_topic_problem: object
+                .optional_text("ruleTopicProblem", "a reason", MAX_TEXT_BYTES)?
+                .map(Into::into),
         })
     }
 }

@@ -82,8 +82,6 @@ const LEADER_CANARY: &[Declared] = fields! {
 };
 
 const SAFEGUARDS: &[Declared] = fields! {
-    /// Why the driver cannot create the rule topic. The deployment is then rejected.
-    rule_topic_problem: "text",
     /// The bootstrap servers, separated by commas. The journal records them whenever they lead to its cluster.
     address: "text",
     /// Whether an undo may start although the cluster cannot be read, and the journal has not recorded `address`.

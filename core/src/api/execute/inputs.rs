@@ -126,6 +126,8 @@ pub(super) const OVERRIDE: &[Declared] = fields! {
 pub(super) const RULE_TOPIC: &[Declared] = fields! {
     /// Whether the cluster has no rule topic in use, and the driver can create the one in the step's `ruleTopic`.
     creates_rule_topic: "flag",
+    /// Why the driver cannot create that topic. A deployment, or a plan that retires a broker, is then rejected.
+    rule_topic_problem: "text",
 };
 
 pub(super) const RUN: &[Declared] = fields! {

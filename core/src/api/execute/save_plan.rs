@@ -16,9 +16,9 @@ use crate::{
         },
     },
     error::Error,
-    execute::SavedPlan,
+    execute::{ApplyJournal, SavedPlan},
     state::{ClusterState, PlacementDetails, Plan},
-    value::{ToJson as _, Value},
+    value::{ToJson as _, Top, Value},
 };
 
 /// Reads `{plan, current}` and returns the JSON of a [`SavedPlan`](crate::execute::SavedPlan).
@@ -30,6 +30,25 @@ use crate::{
 /// Returns `INVALID_REQUEST` or a format error, with the field path; `UNKNOWN_TOPIC_OR_PARTITION`.
 pub fn save_plan(request: &Value) -> Result<String, Error> {
     ClusterModel::default().save_plan_from(request)
+}
+
+/// Returns whether the rollback that was saved beside a journal must not be taken for that of the request's `plan`.
+///
+/// It stays valid while its run is unfinished, for the plan of that run, and if it is itself the plan. An unreadable plan
+/// belongs to no run.
+#[must_use]
+pub fn is_outdated_rollback(rollback: &str, journal: &str, request: &Value) -> bool {
+    let journal = ApplyJournal::from_text(journal).ok();
+    if journal.as_ref().is_some_and(ApplyJournal::is_unfinished) {
+        return false;
+    }
+    let read = |plan: &Value| saved_plan_from(&Top::of_text("plan", plan).field()).ok();
+    let Some((plan, rollback)) = request.at("plan").and_then(read).zip(read(&Value::Text(rollback.into())))
+    else {
+        return true;
+    };
+    let is_of_plan = journal.map_or_else(|| rollback.undoes(&plan), |it| it.plan_digest() == plan.digest());
+    !is_of_plan && rollback != plan
 }
 
 const FIELDS: &[Declared] = fields! {

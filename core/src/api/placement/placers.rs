@@ -38,31 +38,33 @@ fn omit_all_stopped(request: &mut PlaceRequest) -> Option<Note> {
     omit(request, &omitted, "stopped")
 }
 
-/// The striped placer would treat an unknown rack as one more rack, and favour its brokers as followers. They stay if
-/// their pod needs them.
+/// The striped placer would treat an unknown rack as one more rack, and favour its brokers as followers.
 pub(crate) fn omit_stopped_in_unknown_racks(request: &mut PlaceRequest) -> Option<Note> {
-    let factor = largest_factor(request)?;
     let has_racks = request.rack_aware && request.brokers.iter().any(|broker| broker.rack.name().is_some());
-    let omitted = ids_where(&request.brokers, |broker| {
-        let mut others =
-            peers(request, broker).filter(|it| it.is_usable() && !is_stopped_in_unknown_rack(it));
-        has_racks && is_stopped_in_unknown_rack(broker) && others.nth(factor.saturating_sub(1)).is_some()
-    });
-    omit(request, &omitted, "stopped in an unknown rack")
+    omit_unless_needed(
+        request,
+        &|it| has_racks && is_stopped_in_unknown_rack(it),
+        "stopped in an unknown rack",
+    )
 }
 
-/// Leaves out the retiring brokers, unless their pod needs them.
 pub(crate) fn omit_retiring(request: &mut PlaceRequest, retiring: &[BrokerId]) -> Option<Note> {
-    let factor = largest_factor(request)?;
-    let omitted = ids_where(&request.brokers, |broker| {
-        let mut others = peers(request, broker).filter(|it| it.is_usable() && !retiring.contains(&it.id));
-        retiring.contains(&broker.id) && others.nth(factor.saturating_sub(1)).is_some()
-    });
-    omit(request, &omitted, "retiring")
+    omit_unless_needed(request, &|it| retiring.contains(&it.id), "retiring")
 }
 
-fn largest_factor(request: &PlaceRequest) -> Option<usize> {
-    request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0)).max()
+/// Leaves out the unwanted brokers, unless their pod needs them for the largest replication factor.
+fn omit_unless_needed(
+    request: &mut PlaceRequest,
+    is_unwanted: &dyn Fn(&Broker) -> bool,
+    reason: &str,
+) -> Option<Note> {
+    let factors = request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0));
+    let factor = factors.max()?;
+    let omitted = ids_where(&request.brokers, |broker| {
+        let mut others = peers(request, broker).filter(|it| it.is_usable() && !is_unwanted(it));
+        is_unwanted(broker) && others.nth(factor.saturating_sub(1)).is_some()
+    });
+    omit(request, &omitted, reason)
 }
 
 /// Returns the brokers of a broker's pod, or all if it has none.

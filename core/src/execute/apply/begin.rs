@@ -6,7 +6,7 @@ use super::{
     adopt::adopt,
     create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
-    goal::{with_follow_up, with_records, writes_records},
+    goal::{unrecordable, with_follow_up, with_records, writes_records},
     handovers,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
     leftovers::leftovers,
@@ -93,6 +93,7 @@ fn validate(
         earlier.filter(|run| run.plan == digest && run.cluster_id == observed.snapshot.cluster_id);
     let (targets, open) = resolve(plan, observed, same_plan, &remaining.settled, &mut findings);
     findings.extend(check_directories(plan, observed)?);
+    findings.extend(unrecordable(request, &ruled.marks, &plan.goal));
     if findings.iter().any(|finding| finding.severity == Severity::Error) {
         return Ok(ApplyStep::rejected(findings, None));
     }
@@ -132,6 +133,7 @@ fn validate(
         blocked_writes: request.allow_blocked_writes,
         fewer_racks: request.allow_fewer_racks,
         suspect_leaders: request.allow_suspect_leaders,
+        retiring_brokers: request.allow_retiring_brokers,
         running_moves: adopted > 0,
         is_forecast: false,
     });

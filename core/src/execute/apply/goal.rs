@@ -15,7 +15,7 @@ use crate::{
     placement::RULE_TOPIC,
     planning::ruled_cluster::RuledCluster,
     state::{
-        CORDONED_LOG_DIRS, Marks, PROBE_TOPIC, PlanGoal, Published, broker_list_text, ids_where,
+        CORDONED_LOG_DIRS, Marks, PROBE_TOPIC, PlanGoal, Published, broker_list_text, ids_where, missing,
         takes_replicas,
     },
 };
@@ -51,6 +51,18 @@ pub(super) fn with_records(
         step.message = format!("{}; record in topic {RULE_TOPIC} that {}", step.message, goal.marks_text());
     }
     Ok(ApplyStep { journal: Some(ApplyJournal(run)), ..step })
+}
+
+/// Returns an error if a goal retires brokers, and no later plan could know that. The next drain would refill them.
+pub(super) fn unrecordable(request: &ApplyRequest, known: &Marks, goal: &PlanGoal) -> Option<Finding> {
+    let problem = request.rule_topic_problem.as_ref()?;
+    let ids = missing(goal.retires(), &known.retiring);
+    let message = format!(
+        "later plans could refill {}, because the retirement cannot be recorded: {problem}",
+        named(&ids)
+    );
+    (!ids.is_empty())
+        .then(|| Finding::new(FindingCode::LeaseUnavailable, Severity::Error, message).with_brokers(ids))
 }
 
 /// Returns whether a question has records and a topic for them. A rule in the brokers' configs needs no topic.

@@ -27,6 +27,11 @@ impl ApplyJournal {
     pub fn is_unfinished(&self) -> bool {
         self.0.phase != Phase::Closed
     }
+
+    /// Returns the digest of its run's plan.
+    pub(crate) fn plan_digest(&self) -> &str {
+        &self.0.plan
+    }
 }
 
 /// The number of consecutive snapshots that must agree before a conclusion is final.

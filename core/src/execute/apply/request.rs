@@ -70,8 +70,12 @@ pub struct ApplyRequest {
     pub allow_fewer_racks: bool,
     /// Whether the plan may make a broker the leader that a deployment has put in doubt.
     pub allow_suspect_leaders: bool,
+    /// Whether a plan may give replicas to a retiring broker, although its goal does not return that broker to service.
+    pub allow_retiring_brokers: bool,
     /// Whether the cluster has no rule topic in use, and the driver can create the one in the step's `rule_topic`.
     pub creates_rule_topic: bool,
+    /// Why the driver cannot create that topic. A plan that retires a broker is then rejected.
+    pub rule_topic_problem: Option<String>,
 }
 
 impl ApplyRequest {
@@ -104,7 +108,9 @@ impl ApplyRequest {
             default_throttle: None,
             allow_fewer_racks: false,
             allow_suspect_leaders: false,
+            allow_retiring_brokers: false,
             creates_rule_topic: false,
+            rule_topic_problem: None,
         }
     }
 }

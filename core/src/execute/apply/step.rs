@@ -178,9 +178,7 @@ fn advance(request: &ApplyRequest, observed: &Observed<'_>, mut run: Run) -> App
     let raised_before = raised_throttles(&run);
     let mut throttling = throttled.actions(&mut run, &mut topics, observed, work.is_over);
     run.topics = topics;
-    if run.rates.iter().any(|it| it.is_borrowed) {
-        run.set_version();
-    }
+    run.set_version();
     // Only a snapshot of all topics shows which throttles are unused.
     if work.is_over && throttling.is_empty() && request.clear_throttles && run.focused_since.is_none() {
         throttling = clear(observed);

@@ -63,11 +63,16 @@ pub(super) fn standing_rate(observed: &Observed<'_>) -> Option<u64> {
 ///
 /// Its run keeps all its rates until it ends, including those of the brokers that it is not using at the moment.
 fn has_other_run(topics: &[TopicRun], observed: &Observed<'_>) -> bool {
+    // The topics and moves of a run are sorted, like its plan.
+    let is_own = |name: &str, partition| {
+        let topic =
+            topics.binary_search_by(|it| it.name.as_str().cmp(name)).ok().and_then(|at| topics.get(at));
+        topic.is_some_and(|it| it.moves.binary_search_by_key(&partition, |entry| entry.partition).is_ok())
+    };
     observed.partitions().filter(|(_, now)| now.is_moving()).any(|(topic, now)| {
         let prefix = format!("{}:", now.partition);
         let is_listed = |list: &str| list.split(',').any(|entry| entry.trim().starts_with(&prefix));
-        let mut own = topics.iter().filter(|it| it.name == topic.name).flat_map(|it| &it.moves);
-        !own.any(|it| it.partition == now.partition)
+        !is_own(&topic.name, now.partition)
             && THROTTLED_REPLICAS.iter().filter_map(|name| topic.config(name)).any(is_listed)
     })
 }

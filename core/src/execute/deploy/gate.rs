@@ -6,6 +6,7 @@ use super::{
     deployment::{Deployment, Member, MemberState},
     evidence::{hold, missing_baseline, untested_coordinator},
     signs::{choose_witnesses, missing_facts, missing_replica_facts, order, record_epochs},
+    state::UndoCause,
     transitions::Event,
     turn::{Outcome, Turn, await_promotion, running, wait},
 };
@@ -135,7 +136,9 @@ impl Turn<'_, '_> {
                 ids = [id].into();
             }
             let exposed = self.deployment.inventory.exposed_by(&ids, self.observed.state);
-            if !(exposed.is_empty() || self.request.allow_downtime || self.deployment.state.is_undoing()) {
+            // A build that has failed endangers those topics more than a restart does.
+            let has_failed = self.deployment.state.undo().is_some_and(|it| it.cause != UndoCause::Cancelled);
+            if !(exposed.is_empty() || self.request.allow_downtime || has_failed) {
                 return Ok(self.wait(&format!(
                     "these new topics have too few replicas to stay available: {}; raise their replication factor, or \
                      resume with allowDowntime",

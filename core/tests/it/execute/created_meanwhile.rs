@@ -22,6 +22,33 @@ fn a_new_topic_with_too_few_replicas_delays_a_restart_until_downtime_is_allowed(
 }
 
 #[test]
+fn an_undo_that_no_failure_has_caused_waits_for_a_new_topic_too() {
+    let mut deployer = Deployer { min_isr: 0, ..Deployer::new() };
+    assert_eq!(deployer.finish().status, StepStatus::Done);
+    deployer.kafka = deployer.kafka.clone().with("new", &[&[1]], 0);
+    (deployer.request.cancel, deployer.request.has_undo) = (true, true);
+    let step = deployer.finish();
+    assert!(step.message.contains("too few replicas to stay available: new; raise"), "{step:?}");
+    assert!(!deployer.brokers(ActionKind::Undo).contains(&1));
+
+    deployer.request.allow_downtime = true;
+    assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+    assert!(deployer.brokers(ActionKind::Undo).contains(&1));
+}
+
+#[test]
+fn the_undo_of_a_failed_build_does_not_wait_for_a_new_topic() {
+    let mut deployer = Deployer { min_isr: 0, ..Deployer::new() };
+    deployer.request.has_undo = true;
+    deployer.reach_soak();
+    deployer.kafka = deployer.kafka.clone().with("new", &[&[4]], 0);
+    deployer.kafka.stop(5);
+    let step = deployer.finish();
+    assert!(step.message.ends_with("the deployment was undone"), "{step:?}");
+    assert!(deployer.brokers(ActionKind::Undo).contains(&4));
+}
+
+#[test]
 fn a_new_partition_that_is_born_under_replicated_is_no_decline() {
     let mut deployer = Deployer::new();
     deployer.reach_soak();

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from ..._file_names import backup_path, rollback_path
+from ..._file_names import backup_path, rollback_path, set_aside_rollback
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import MeasureWrites
 from ..framework.options import LIMITS, argument, file, number, option, seconds
@@ -16,6 +16,7 @@ from ..framework.session import (
     AcceptLosses,
     AllowFewerRacks,
     AllowSuspectLeaders,
+    AllowUncoordinated,
     IgnoreClusterRule,
     Session,
     TakeOver,
@@ -78,6 +79,9 @@ def apply(
     ] = False,
     allow_fewer_racks: AllowFewerRacks = False,
     allow_suspect_leaders: AllowSuspectLeaders = False,
+    allow_retiring_brokers: Annotated[
+        bool, option("--allow-retiring-brokers", "Let the plan give replicas to a retiring broker.")
+    ] = False,
     accept_changes: AcceptLosses = None,
     clear_throttles: Annotated[
         bool,
@@ -85,6 +89,7 @@ def apply(
             "--clear-throttles", "Finally remove all throttles that no reassignment uses. Needs no plan.", is_eager=True
         ),
     ] = False,
+    allow_uncoordinated: AllowUncoordinated = False,
     take_over: TakeOver = False,
     ignore_cluster_rule: IgnoreClusterRule = False,
     measure_writes: MeasureWrites = None,
@@ -107,11 +112,12 @@ def apply(
     """
     from ..reports.execution import ApplyLog
 
-    if plan is not None and journal is None and (plan == STANDARD_INPUT or not plan.is_file()) and not cancel:
+    is_stream = plan is not None and (plan == STANDARD_INPUT or (plan.exists() and not plan.is_file()))
+    if plan is not None and is_stream and journal is None and not cancel:
         read_text("", plan)
         raise CommandError("a plan from a pipe needs --journal, so that the run can be resumed")
     journal = journal or (Path("throttles.journal") if plan is None else journal_of(plan))
-    text = None if plan is None else _plan_for_cancel(plan) if cancel else read_text("", plan)
+    text = None if plan is None else _plan_for_cancel(plan) if cancel else _new_plan(plan, journal, session.dry_run)
     configs = configs_of(topic_config)
     # A cancellation must not wait, even if --cancel was added to the original command.
     period = None if cancel else measure_writes
@@ -152,9 +158,11 @@ def apply(
             allow_blocked_writes=allow_blocked_writes,
             allow_fewer_racks=allow_fewer_racks,
             allow_suspect_leaders=allow_suspect_leaders,
+            allow_retiring_brokers=allow_retiring_brokers,
             accept_changes=accept_changes,
             clear_throttles=clear_throttles,
             warn=say,
+            allow_uncoordinated=allow_uncoordinated,
             take_over=take_over,
             ignore_cluster_rule=ignore_cluster_rule,
             raise_errors=False,
@@ -169,6 +177,16 @@ def apply(
         say("nothing was changed")
         return FOUND if step.status in ("rejected", "stopped") or not session.dry_run else 0
     return 0 if has_succeeded(step, cancel=cancel) else FOUND
+
+
+def _new_plan(plan: Path, journal: Path, dry_run: bool) -> str:
+    """Returns the plan to run. The rollback of another plan is renamed now, because connecting may fail too."""
+    text = ""
+    try:
+        return (text := read_text("", plan))
+    finally:
+        if not dry_run and (kept := set_aside_rollback(journal, text)):
+            say(f"the earlier {rollback_path(journal)} is now {kept}")
 
 
 def _plan_for_cancel(plan: Path) -> str | None:

@@ -11,7 +11,15 @@ from ..framework.groups import Without
 from ..framework.marks import MarkOptions
 from ..framework.options import PROBE, file, number, option, seconds
 from ..framework.probe_options import ProbeOptions, naming_thresholds
-from ..framework.session import AllowSuspectLeaders, IgnoreClusterRule, Session, TakeOver, changing, resumable
+from ..framework.session import (
+    AllowSuspectLeaders,
+    AllowUncoordinated,
+    IgnoreClusterRule,
+    Session,
+    TakeOver,
+    changing,
+    resumable,
+)
 from ..framework.shared import Voters
 from ..io.paused import DEPLOY_JOURNAL
 from ..layout.listing import ids
@@ -71,10 +79,7 @@ def deploy(
         option("--allow-uncontained", "Deploy although no isolated canary would contain a bad build."),
     ] = False,
     max_exposure_percent: MaxExposure = None,
-    allow_uncoordinated: Annotated[
-        bool,
-        option("--allow-uncoordinated", "Do not create the rule topic, through which other runs see this one."),
-    ] = False,
+    allow_uncoordinated: AllowUncoordinated = False,
     probe: Annotated[
         bool, option("--probe/--no-probe", "Test every broker as a client, and stop on a bad verdict.", PROBE)
     ] = True,

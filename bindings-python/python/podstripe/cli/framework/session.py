@@ -39,6 +39,9 @@ AcceptLosses = Annotated[
     ),
 ]
 AllowFewerRacks = Annotated[bool, option("--allow-fewer-racks", "Let partitions be in fewer racks than before.")]
+AllowUncoordinated = Annotated[
+    bool, option("--allow-uncoordinated", "Do not create the rule topic, through which other runs see this one.")
+]
 AllowSuspectLeaders = Annotated[
     bool, option("--allow-suspect-leaders", "Let a broker lead that a deployment has put in doubt.")
 ]

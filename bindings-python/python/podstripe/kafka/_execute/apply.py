@@ -11,8 +11,11 @@ from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from kafka.errors import IncompatibleBrokerVersion
+
 from ... import PlacementError
 from ..._calls import apply_step
+from ..._file_names import set_aside_rollback
 from ..._reads import DEFAULT_THROTTLE
 from .._admin import AdminLike
 from .._internals import addresses_of
@@ -49,6 +52,7 @@ def apply(
     take_over: bool = False,
     gives_way: bool = False,
     snapshot: str | None = None,
+    allow_uncoordinated: bool = False,
     raise_errors: bool = True,
     **options: Any,
 ) -> ApplyStep:
@@ -59,8 +63,8 @@ def apply(
     may be `None`. Given the plan, a run can be cancelled even if its journal is lost, damaged or not writable.
 
     The state of the run is kept in the file `journal`, and a call with the same file resumes it. Before the first
-    change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`. An earlier rollback is kept
-    under a number, such as `plan.rollback.1.json`.
+    change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`. The rollback of another plan
+    gets a number, such as `plan.rollback.1.json`, even if this plan does not start.
 
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
     `dry_run`, the first step is returned and nothing is written or changed.
@@ -72,15 +76,19 @@ def apply(
     starts from `snapshot`, if you have just read the brokers, topics, log directories and the published rule.
     If that snapshot has write rates, the throttle is checked against them, and busy partitions take turns.
 
-    A plan that retires or demotes a broker records that in the rule topic, and creates the topic if necessary. On a
-    cluster with that topic, the run follows the published rule and holds the cluster's lease. `LeaseError` names the
-    run that has it, unless `take_over` is set. With `gives_way`, the run is cancelled when one without that option
+    A plan that retires or demotes a broker records that in the rule topic, and creates the topic if necessary. If that
+    is not permitted, a plan that retires a broker is rejected. With `allow_uncoordinated`, the topic is not created.
+
+    On a cluster with that topic, the run follows the published rule and holds the cluster's lease. `LeaseError` names
+    the run that has it, unless `take_over` is set. With `gives_way`, the run is cancelled when one without that option
     asks for the lease. With `ignore_cluster_rule=True`, it goes on although the rule differs or cannot be read.
 
     Raises `RunFailedError`, whose `result` is the last step, if the plan is rejected or declined, if the run stops
     early, or if a drained broker still has a replica. With `raise_errors=False` or `dry_run`, that step is returned.
     Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds.
     """
+    if not isinstance(allow_uncoordinated, bool):
+        raise TypeError(f"allow_uncoordinated: expected True or False, got {allow_uncoordinated!r}")
     cluster = Cluster(admin, timeout, topic_configs)
     cluster.wanted_configs = INSPECTED_CONFIGS
     if snapshot:
@@ -88,6 +96,8 @@ def apply(
     is_cancelling = bool(options.get("cancel"))
     tolerate = warn if is_cancelling and plan is not None else None
     with opened(Path(journal), read_only=dry_run, tolerate=tolerate) as stored, ExitStack() as stack:
+        if plan is not None and not (dry_run or is_cancelling):
+            set_aside_rollback(stored.path, plan)
         what = "enforce" if gives_way else "apply"
         is_optional = bool(options.get("ignore_cluster_rule"))
         lease = Lease(what, stored.identify, warn, take_over=take_over, gives_way=gives_way, is_optional=is_optional)
@@ -95,6 +105,7 @@ def apply(
         # A person's cancellation is a repair, which waits for nothing.
         cluster.reads_rule = gives_way or not is_cancelling
         driver = _Driver(cluster, plan, stored, options, lease, warn, dry_run)
+        driver.may_create_rule_topic = not allow_uncoordinated
         step = driver.begin(snapshot)
         if dry_run:
             return step
@@ -245,10 +256,10 @@ class _Driver:
                 step = self._first_step()
         if step.rule_topic is not None:
             self.preparation = Preparation(self.cluster, step.rule_topic, self.warn)
-            if problem := self.preparation.obstacle():
-                self.warn(f"later plans will not know which brokers this one retires or demotes: {problem}")
-                self.preparation, self.may_create_rule_topic = None, False
-                step = self._first_step()
+            try:
+                self.preparation.check()
+            except ExecutionError as error:
+                step = self._without_rule_topic(error)
         if not self._is_cancelling:
             _check_topic_configs(step, self.cluster, self.warn)
         if step.skips_validation:
@@ -259,6 +270,17 @@ class _Driver:
         if self.cluster.topic_configs:
             raise ExecutionError(f"Kafka would not create topic {failures[0]['topic']}: {failures[0]['error']}")
         return self._validate(failures=failures)
+
+    def _without_rule_topic(self, error: ExecutionError) -> ApplyStep:
+        """Returns the first step of a run that cannot create the rule topic."""
+        self.preparation, self.may_create_rule_topic = None, False
+        # If the brokers lack the requests for that topic, nobody could grant what is missing.
+        if not isinstance(error.__cause__, IncompatibleBrokerVersion):
+            self.options["rule_topic_problem"] = str(error)
+        step = self._first_step()
+        if step.status != "rejected":
+            self.warn(f"later plans will not know which brokers this one retires or demotes: {error}")
+        return step
 
 
 def _create(
