@@ -1,6 +1,7 @@
 """The driver of `apply` on a mock admin client: damaged journals, lagging brokers, and what it reads."""
 
 import json
+import socket
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import Mock
@@ -216,7 +217,7 @@ def after_a_run(tmp_path, monkeypatch):
     step = apply_step(before, 0, plan=Path("plan.json"), first=True)
     Path("plan.rollback.json").write_text(step.rollback)
     Path("plan.journal").write_text(step.journal)
-    admin = admin_with(describe_topics=[topic("orders", [2, 1])])
+    admin = admin_with(describe_topics=[topic("orders", [2, 1])], MetadataRequest=SimpleNamespace(topics=[]))
     assert apply(admin, Path("plan.json"), "plan.journal").status == "done"
     return admin
 
@@ -263,7 +264,10 @@ def test_the_command_renames_the_previous_rollback_before_it_connects(text):
     Path("plan.json").unlink()
     if text is not None:
         Path("plan.json").write_text(text)
-    ended = podstripe("apply", "plan.json", "--yes")
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        server = f"127.0.0.1:{closed.getsockname()[1]}"
+        ended = podstripe("apply", "plan.json", "--yes", "--bootstrap-server", server)
     assert ended.code == 2 and "the earlier plan.rollback.json is now plan.rollback.1.json" in ended.err
 
 

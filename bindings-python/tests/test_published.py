@@ -202,7 +202,6 @@ def test_a_new_interval_keeps_the_published_exemptions(canary):
     [
         ([4, 5, 6], []),
         ([1, 2, 4], [("error", "POD_RACKS_NARROW")] * 2),
-        ([1], [("warning", "TOO_FEW_BROKERS")]),
     ],
 )
 def test_a_pod_in_too_few_racks_is_published_only_with_consent(canary, expected):
@@ -210,6 +209,18 @@ def test_a_pod_in_too_few_racks_is_published_only_with_consent(canary, expected)
     cluster = load(cluster_of("abcabc", {"t": [([1, 2, 3], 1)]}), pods=pods, **OTHER)
     assert [(it.severity, it.code) for it in publish_step(cluster).findings] == expected
     assert publish_step(cluster, allow_fewer_racks=True).status == "confirm"
+
+
+@pytest.mark.parametrize(
+    ("replicas", "exempt", "expected"),
+    [([1, 2, 3], [], ["error"]), ([1], [], []), ([1, 2, 3], ["t"], ["warning"])],
+)
+def test_a_pod_with_too_few_brokers_for_the_topics_is_not_published(replicas, exempt, expected):
+    pods = {"canary": [1], "stable": [2, 3, 4, 5, 6]}
+    rule = {"pod": "canary", "interval": 3, "exempt": {"topics": exempt}}
+    step = publish_step(load(cluster_of("abcabc", {"t": [(replicas, 1)]}), pods=pods, canary=rule))
+    assert [it.severity for it in step.findings if it.code == "TOO_FEW_BROKERS"] == expected
+    assert step.status == ("rejected" if expected == ["error"] else "confirm")
 
 
 def test_publishing_shows_the_change_and_fails_after_another_publication():

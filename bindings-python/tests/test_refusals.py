@@ -15,6 +15,7 @@ from test_suspects import SUSPECTED, extended
 
 from podstripe import Topic, apply_step, lease_step, load
 from podstripe.kafka import RunFailedError, apply, deploy, publish
+from podstripe.kafka._execute.outcome import failure
 from podstripe.kafka._execute.preparation import Preparation
 
 
@@ -50,6 +51,7 @@ def test_a_suspect_leads_only_with_consent(records, suspect):
     order = [suspect, *(id for id in (4, 2, 3) if id != suspect)]
     assert codes(first_step(cluster, order))["SUSPECT_BROKER"] == "error"
     assert first_step(cluster, order, allow_suspect_leaders=True).status == "confirm"
+    assert "SUSPECT_BROKER: pass allow_suspect_leaders=True" in str(failure(first_step(cluster, order)))
 
 
 @pytest.mark.parametrize(

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from . import ApplyStep, DeployStep
+from . import ApplyStep, DeployStep
 
 
 @dataclass(frozen=True)
@@ -64,8 +62,8 @@ FOR_DEPLOY = _OF_ANY_RUN | {
 
 def consents(step: ApplyStep | DeployStep) -> dict[str, Consent]:
     """Returns the options that lift the errors of a step, by code."""
-    is_creation: bool | None = getattr(step, "is_creation", None)
-    known = FOR_DEPLOY if is_creation is None else FOR_APPLY
+    known = FOR_APPLY if isinstance(step, ApplyStep) else FOR_DEPLOY
+    is_creation = isinstance(step, ApplyStep) and step.is_creation
     return {
         it.code: known[it.code]
         for it in step.findings

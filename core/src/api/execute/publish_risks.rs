@@ -6,11 +6,12 @@ use crate::{
     analysis::{Finding, FindingCode, Severity, largest_factor, unless_accepted},
     api::model::cluster::ClusterModel,
     error::{Error, count_of, listed},
+    placement::RULE_TOPIC,
     state::Published,
     value::brief,
 };
 
-/// The replication factor that is assumed for a cluster without topics.
+/// The replication factor that is assumed if the rules apply to no topic yet. A guess rejects nothing.
 const USUAL_FACTOR: usize = 3;
 
 /// Reports the published exemptions that the new rules lack. Settings that are older than the rule end them by mistake.
@@ -36,10 +37,14 @@ impl ClusterModel<'_> {
     /// Reports the pods that have too few brokers or racks for the most common replication factor.
     pub(super) fn small_pods(&self, allows_fewer_racks: bool) -> Result<Vec<Finding>, Error> {
         let mut counts = BTreeMap::<usize, u64>::new();
-        for topic in self.topics().iter().flat_map(|it| &it.topics) {
+        let is_ruled = |name: &str| {
+            name != RULE_TOPIC && self.rules().iter().any(|it| !it.matcher.exemptions().contains(name))
+        };
+        for topic in self.topics().iter().flat_map(|it| &it.topics).filter(|it| is_ruled(&it.name)) {
             *counts.entry(largest_factor(topic)).or_default() += 1;
         }
-        let factor = counts.into_iter().max_by_key(|(_, count)| *count).map_or(USUAL_FACTOR, |it| it.0);
+        let known = counts.into_iter().max_by_key(|(_, count)| *count).map(|(factor, _)| factor);
+        let factor = known.unwrap_or(USUAL_FACTOR);
         self.cluster.judged(|judge| {
             let mut findings = Vec::new();
             for (at, set) in judge.eligibility().sets().iter().enumerate() {
@@ -50,7 +55,8 @@ impl ClusterModel<'_> {
                     let message = format!(
                         "partitions {place} have only {brokers}, so none with {factor} replicas can be placed"
                     );
-                    findings.push(Finding::new(FindingCode::TooFewBrokers, Severity::Warning, message));
+                    let severity = if known.is_some() { Severity::Error } else { Severity::Warning };
+                    findings.push(Finding::new(FindingCode::TooFewBrokers, severity, message));
                 }
                 if let Some((racks, all)) = judge.set_narrow(at, factor.min(set.brokers.len())) {
                     let advice = if allows_fewer_racks {
