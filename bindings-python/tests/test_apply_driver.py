@@ -1,5 +1,6 @@
 """The driver of `apply` on a mock admin client: damaged journals, lagging brokers, and what it reads."""
 
+import io
 import json
 import socket
 from pathlib import Path
@@ -244,18 +245,43 @@ def test_a_plan_that_saves_no_rollback_does_not_inherit_the_previous_one(after_a
     assert not Path("plan.rollback.json").exists() and Path("plan.rollback.1.json").read_text() == rollback
 
 
-@pytest.mark.parametrize("case", ["same plan", "lost journal", "itself", "dry run", "cancel", "unfinished"])
+@pytest.mark.parametrize("case", ["same plan", "lost journal", "itself", "dry run", "cancel"])
 def test_a_rollback_keeps_its_name_while_it_is_needed(after_a_run, case):
     files = {"same plan": "plan.json", "lost journal": "plan.json", "itself": "plan.rollback.json"}
     given = Path(files[case]) if case in files else plan([1], [2])
     if case == "lost journal":
         Path("plan.journal").unlink()
-    if case == "unfinished":
-        now = read(after_a_run, ["brokers", "topics"])
-        Path("plan.journal").write_text(apply_step(now, 0, plan=plan([1, 2], [2, 1])).journal)
     options = {"dry_run": case == "dry run", "cancel": case == "cancel"}
     apply(after_a_run, given, "plan.journal", confirm=lambda _: False, raise_errors=False, **options)
     assert [it.name for it in Path().glob("plan.rollback*")] == ["plan.rollback.json"]
+
+
+def test_a_plan_that_extends_the_previous_one_does_not_inherit_its_rollback(after_a_run):
+    Path("plan.journal").unlink()
+    rows = [json.loads(plan([2, 1], [1, 2], name))["partitions"][0] for name in ("orders", "other")]
+    with io.StringIO(json.dumps({"version": 1, "podstripePlan": 1, "partitions": rows})) as file:
+        assert apply(after_a_run, file, "plan.journal", raise_errors=False).status == "rejected"
+    assert not Path("plan.rollback.json").exists()
+
+
+@pytest.mark.parametrize("is_replaced", [True, False])
+@pytest.mark.usefixtures("after_a_run")
+def test_the_command_rejects_the_rollback_of_a_plan_that_has_been_replaced(is_replaced):
+    if is_replaced:
+        Path("plan.json").write_text(plan([1], [2]))
+    expected = "undoes an earlier plan, not plan.json" if is_replaced else "cannot connect"
+    assert expected in without_cluster("plan.rollback.json").err
+
+
+@pytest.mark.usefixtures("after_a_run")
+def test_a_mistyped_name_leaves_the_rollback_alone():
+    assert without_cluster("plan").code == 2 and Path("plan.rollback.json").exists()
+
+
+def without_cluster(name):
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        return podstripe("apply", name, "--yes", "--bootstrap-server", f"127.0.0.1:{closed.getsockname()[1]}")
 
 
 @pytest.mark.parametrize("text", [plan([1], [2]), "", None], ids=["other", "empty", "deleted"])
@@ -264,10 +290,7 @@ def test_the_command_renames_the_previous_rollback_before_it_connects(text):
     Path("plan.json").unlink()
     if text is not None:
         Path("plan.json").write_text(text)
-    with socket.socket() as closed:
-        closed.bind(("127.0.0.1", 0))
-        server = f"127.0.0.1:{closed.getsockname()[1]}"
-        ended = podstripe("apply", "plan.json", "--yes", "--bootstrap-server", server)
+    ended = without_cluster("plan.json")
     assert ended.code == 2 and "the earlier plan.rollback.json is now plan.rollback.1.json" in ended.err
 
 

@@ -45,8 +45,9 @@ def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service_with
     step = first_step(drained, plan, allow_retiring_brokers=True)
     assert records(step) == [(f"drained/{id}", None) for id in (3, 4) if id not in left]
     [finding] = said(step, "DRAINED_BROKER")
-    assert finding.severity == "warning" and finding.message.endswith("so the plan ends the retirement")
+    assert finding.severity == "warning" and finding.message.endswith("would end the retirement")
     assert retiring(drained.after(plan)) == left
+    assert retiring(drained.after(plan).after(step.rollback)) == [3, 4]
 
 
 def test_a_plan_that_is_older_than_a_retirement_does_not_end_it():
@@ -65,6 +66,18 @@ def test_an_older_plan_that_fills_a_new_broker_does_not_end_its_retirement_by_de
         step = apply_step(cluster_of(RACKS + "a", TOPICS, drained=[10]).to_json(), 0, plan=given, first=True)
         assert (step.status, records(step)) == ("rejected", [])
         assert "DRAINED_BROKER: pass allow_retiring_brokers=True" in str(failure(step))
+
+
+def test_the_batches_of_a_drain_are_undone_from_the_last_without_consent():
+    cluster = cluster_of(RACKS, TOPICS)
+    batches = cluster.batches(cluster.drain([3]), max_partitions=2).batches
+    assert len(batches) > 1
+    for batch in batches:
+        cluster = cluster.after(batch.plan)
+    for batch in reversed(batches):
+        first_step(cluster, batch.rollback, unthrottled=True)
+        cluster = cluster.after(batch.rollback)
+        assert retiring(cluster) == []
 
 
 def test_a_plan_with_another_goal_does_not_end_a_retirement():

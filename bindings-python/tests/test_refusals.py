@@ -55,6 +55,20 @@ def test_a_suspect_leads_only_with_consent(records, suspect):
 
 
 @pytest.mark.parametrize(
+    ("replicas", "code", "consent"),
+    [([4, 2, 6], "DRAINED_BROKER", "allow_retiring_brokers"), ([3, 4, 2], "SUSPECT_BROKER", "allow_suspect_leaders")],
+)
+def test_a_resumed_run_respects_the_brokers_that_were_marked_meanwhile(replicas, code, consent):
+    cluster = stock({"t": [([4, 2, 3], GB)]})
+    journal = first_step(cluster, replicas, unthrottled=True).journal
+    marked = load(cluster, SUSPECTED, retiring=[6])
+    assert first_step(cluster, replicas, journal=journal).status == "running"
+    step = first_step(marked, replicas, journal=journal)
+    assert (step.status, codes(step), step.actions) == ("rejected", {code: "error"}, ())
+    assert first_step(marked, replicas, journal=journal, **{consent: True}).status == "running"
+
+
+@pytest.mark.parametrize(
     ("records", "replicas", "is_refused"),
     [
         (SUSPECTED, [3, 4, 5], True),

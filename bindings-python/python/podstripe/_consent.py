@@ -34,7 +34,7 @@ FOR_APPLY = _OF_ANY_RUN | {
     "RACKS_NARROW": _FEWER_RACKS,
     "REDUNDANCY_REDUCED": _FEWER_RACKS,
     "SUSPECT_BROKER": _switch("allow_suspect_leaders", "if its build is known to be good"),
-    "DRAINED_BROKER": _switch("allow_retiring_brokers", "if nobody is going to stop that broker"),
+    "DRAINED_BROKER": _switch("allow_retiring_brokers", "if that broker is to stay in the cluster"),
     "LEASE_UNAVAILABLE": _switch("allow_uncoordinated", "if nobody makes another plan before that broker is removed"),
 }
 FOR_DEPLOY = _OF_ANY_RUN | {

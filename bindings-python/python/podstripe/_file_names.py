@@ -17,13 +17,17 @@ def rollback_path(journal: Path) -> Path:
     return journal.with_name(f"{journal.name.removesuffix('.journal')}.rollback.json")
 
 
-def set_aside_rollback(journal: Path, plan: object) -> Path | None:
-    """Renames the rollback of an earlier plan, which would pass for that of this one. Returns its new name, if any."""
+def has_outdated_rollback(journal: Path, plan: object) -> bool:
+    """Returns whether the rollback beside a journal is that of an earlier plan, and would pass for that of this one."""
     path = rollback_path(journal)
-    if not os.path.isfile(path) or not is_outdated_rollback(_text(path), _text(journal), prepared({"plan": plan})):
-        return None
-    with suppress(OSError):
-        return path.rename(numbered_path(path))
+    return os.path.isfile(path) and is_outdated_rollback(_text(path), _text(journal), prepared({"plan": plan}))
+
+
+def set_aside_rollback(journal: Path, plan: object) -> Path | None:
+    """Renames such a rollback, and returns its new name."""
+    if has_outdated_rollback(journal, plan):
+        with suppress(OSError):
+            return rollback_path(journal).rename(numbered_path(rollback_path(journal)))
     return None
 
 

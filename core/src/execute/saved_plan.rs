@@ -275,15 +275,15 @@ impl SavedPlan {
         plan
     }
 
-    /// Returns whether each of its partitions starts from its target in another plan.
+    /// Returns whether it reverses every reassignment of another plan, and no other.
     pub(crate) fn undoes(&self, plan: &Self) -> bool {
-        self.partitions.iter().all(|own| {
-            let found = plan.partitions.binary_search_by_key(&own.row().key(), |it| it.row().key());
-            found
-                .ok()
-                .and_then(|at| plan.partitions.get(at))
-                .is_some_and(|it| own.from.as_ref() == Some(&it.replicas))
-        })
+        let is_change = |it: &&Target| !it.is_new() && it.from.as_ref() != Some(&it.replicas);
+        let changes: Vec<&Target> = plan.partitions.iter().filter(is_change).collect();
+        let reverses = |(own, other): (&Target, &&Target)| {
+            own.row().key() == other.row().key()
+                && own.from.as_ref().is_none_or(|from| *from == other.replicas)
+        };
+        self.partitions.len() == changes.len() && self.partitions.iter().zip(&changes).all(reverses)
     }
 
     /// Identifies the plan in a journal.

@@ -25,7 +25,7 @@ pub(super) fn refilled(
     let ids = receiving(known.retiring(), moves, topics, known);
     if !ids.is_empty() {
         let outcome = if implied_goal(moves, topics, known.retiring(), goal).is_some() {
-            "no other broker gets any, so the plan ends the retirement"
+            "no other broker gets any, so running the plan would end the retirement"
         } else {
             "the plan does not end the retirement, but fill would"
         };

@@ -34,21 +34,13 @@ pub fn save_plan(request: &Value) -> Result<String, Error> {
 
 /// Returns whether the rollback that was saved beside a journal must not be taken for that of the request's `plan`.
 ///
-/// It stays valid while its run is unfinished, for the plan of that run, and if it is itself the plan. An unreadable plan
-/// belongs to no run.
+/// It is valid for the journal's plan, for a plan that it reverses, and if it is itself the plan.
 #[must_use]
 pub fn is_outdated_rollback(rollback: &str, journal: &str, request: &Value) -> bool {
-    let journal = ApplyJournal::from_text(journal).ok();
-    if journal.as_ref().is_some_and(ApplyJournal::is_unfinished) {
-        return false;
-    }
     let read = |plan: &Value| saved_plan_from(&Top::of_text("plan", plan).field()).ok();
-    let Some((plan, rollback)) = request.at("plan").and_then(read).zip(read(&Value::Text(rollback.into())))
-    else {
-        return true;
-    };
-    let is_of_plan = journal.map_or_else(|| rollback.undoes(&plan), |it| it.plan_digest() == plan.digest());
-    !is_of_plan && rollback != plan
+    let Some(plan) = request.at("plan").and_then(read) else { return true };
+    let has_run = ApplyJournal::from_text(journal).is_ok_and(|it| it.plan_digest() == plan.digest());
+    !has_run && read(&Value::Text(rollback.into())).is_none_or(|it| it != plan && !it.undoes(&plan))
 }
 
 const FIELDS: &[Declared] = fields! {

@@ -138,8 +138,10 @@ impl ClusterModel<'_> {
             // Only the last batch reaches the goal, and only the rollback of the first one undoes it.
             let partial = details.goal.partial || at + 1 < count && !details.goal.is_none();
             let goal = PlanGoal { partial, ..details.goal.clone() };
+            // Every rollback of a drain gives replicas back, so whichever runs first ends the retirement.
+            let is_undone = at == 0 || !goal.retires().is_empty();
             let undoing =
-                if at == 0 { self.cluster.marks.undoing(&goal, &batch.rollback) } else { PlanGoal::NONE };
+                if is_undone { self.cluster.marks.undoing(&goal, &batch.rollback) } else { PlanGoal::NONE };
             batch.plan.origin = PlanOrigin::new(&batch.rollback, &goal, context);
             batch.rollback.origin = PlanOrigin::new(&batch.plan, &undoing, context);
         }

@@ -32,7 +32,7 @@ use crate::{
         saved_plan::Target,
     },
     planning::ruled_cluster::RuledCluster,
-    state::{Fact, PlacementDetails, Plan, PlanGoal, Row, missing},
+    state::{Fact, PlacementDetails, Plan, Row, missing},
     value::ToJson,
 };
 
@@ -179,7 +179,7 @@ fn validate(
         return Ok(step);
     }
     step.message.extend(shared_rates(&run, observed));
-    let rollback = rollback_of(&targets, &plan.goal, ruled, &run)?;
+    let rollback = rollback_of(&targets, ruled, &run)?;
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
         rollback: (!rows.is_empty()).then(|| rollback.to_json()),
@@ -399,15 +399,10 @@ fn summary(moved: &[&Target], new: &[&Target], adopted: usize, clears_throttles:
 }
 
 /// Returns the plan that undoes a run, with the goal that restores the marks, and the throttle that was chosen.
-fn rollback_of(
-    targets: &[Target],
-    goal: &PlanGoal,
-    ruled: &RuledCluster,
-    run: &Run,
-) -> Result<SavedPlan, Error> {
+fn rollback_of(targets: &[Target], ruled: &RuledCluster, run: &Run) -> Result<SavedPlan, Error> {
     let rollback = reversed(targets, run.cluster_id.clone());
     let rows: Vec<Row<'_>> = rollback.partitions.iter().map(Target::row).collect();
-    let mut details = PlacementDetails::from(ruled.marks.undoing(goal, &Plan::of(&rows)));
+    let mut details = PlacementDetails::from(ruled.marks.undoing(&run.goal, &Plan::of(&rows)));
     details.throttle = run.chosen_throttle();
     rollback.with_details(&details)
 }

@@ -6,7 +6,7 @@ use super::{
     deployment::{Deployment, Member, MemberState},
     evidence::{hold, missing_baseline, untested_coordinator},
     signs::{choose_witnesses, missing_facts, missing_replica_facts, order, record_epochs},
-    state::UndoCause,
+    state::Undo,
     transitions::Event,
     turn::{Outcome, Turn, await_promotion, running, wait},
 };
@@ -136,9 +136,9 @@ impl Turn<'_, '_> {
                 ids = [id].into();
             }
             let exposed = self.deployment.inventory.exposed_by(&ids, self.observed.state);
-            // A build that has failed endangers those topics more than a restart does.
-            let has_failed = self.deployment.state.undo().is_some_and(|it| it.cause != UndoCause::Cancelled);
-            if !(exposed.is_empty() || self.request.allow_downtime || has_failed) {
+            // A bad build endangers those topics more than a restart does.
+            let is_urgent = self.deployment.state.undo().is_some_and(Undo::is_urgent);
+            if !(exposed.is_empty() || self.request.allow_downtime || is_urgent) {
                 return Ok(self.wait(&format!(
                     "these new topics have too few replicas to stay available: {}; raise their replication factor, or \
                      resume with allowDowntime",

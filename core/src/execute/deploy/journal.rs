@@ -22,7 +22,7 @@ use crate::{
 /// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
 /// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1. Version 4 lacks `history` and the
 /// fields after it, and `isDoubted`. Version 5 lacks `id`, version 6 the fields after it, and version 7 `address` and
-/// `paused`.
+/// the fields after it.
 const VERSION: u32 = 8;
 
 journal! {
@@ -43,6 +43,7 @@ impl DeployJournal {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[expect(clippy::struct_excessive_bools, reason = "`State` is the form that the code uses")]
 struct Stored {
     podstripe_deploy: u32,
     cluster_id: Option<String>,
@@ -91,6 +92,8 @@ struct Stored {
     address: Option<String>,
     #[serde(default, skip_serializing_if = "Not::not")]
     paused: bool,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    repairing: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -112,7 +115,12 @@ impl Stored {
     /// Returns the state that the mode fields describe. Of two that contradict each other, the safer one counts.
     fn state(&self) -> State {
         let was_promoted = self.promoted;
-        let undo_for = |cause| Undo { cause, was_promoted, unreadable_since: self.blind_since };
+        let undo_for = |cause| Undo {
+            cause,
+            is_repair: self.repairing,
+            was_promoted,
+            unreadable_since: self.blind_since,
+        };
         let ended = |ending| match self.releasing {
             Some(since) => State::Restoring { ending, since },
             None => State::Ended(ending),
@@ -204,6 +212,7 @@ impl From<Deployment> for DeployJournal {
             promoted: state.is_promoted(),
             undoing: state.undo().map(|undo| undo.cause.clone()),
             blind_since: state.undo().and_then(|undo| undo.unreadable_since),
+            repairing: state.undo().is_some_and(|undo| undo.is_repair),
             failing: state.failure().cloned(),
             experiment: state.experiment().cloned(),
             releasing: if let State::Restoring { since, .. } = state { Some(since) } else { None },

@@ -63,9 +63,18 @@ pub(super) enum UndoStage {
 #[derive(Clone)]
 pub(super) struct Undo {
     pub(super) cause: UndoCause,
+    /// Whether the user has asked for it after a failure or a hold.
+    pub(super) is_repair: bool,
     pub(super) was_promoted: bool,
     /// Since when the cluster's state has been unknown.
     pub(super) unreadable_since: Option<u64>,
+}
+
+impl Undo {
+    /// Returns whether there is evidence against the build.
+    pub(super) fn is_urgent(&self) -> bool {
+        self.is_repair || self.cause != UndoCause::Cancelled
+    }
 }
 
 /// Changing this type changes the journal's format.

@@ -252,8 +252,23 @@ impl Deployment {
         self.enter(State::Ended(ending), now);
     }
 
+    fn has_evidence_against_build(&self) -> bool {
+        // An undo doubts the brokers whatever its cause is.
+        self.state.undo().map_or_else(
+            || {
+                self.state.failure().is_some()
+                    || self.state.has_failed()
+                    || self.state.experiment().is_some()
+                    || self.knows_danger()
+                    || self.brokers.iter().any(|it| it.is_doubted)
+            },
+            Undo::is_urgent,
+        )
+    }
+
     /// Queues the brokers that may have the new build for the undo command, the last pod first. The gate orders a pod.
     fn begin_undo(&mut self, cause: UndoCause, now: u64) {
+        let is_repair = cause == UndoCause::Cancelled && self.has_evidence_against_build();
         // An earlier undo has reversed the order already.
         if self.state.undo().is_none() {
             distrust_failed_build(self);
@@ -262,7 +277,7 @@ impl Deployment {
         for member in &mut self.brokers {
             member.state = if member.touched { MemberState::Pending } else { MemberState::Skipped };
         }
-        let undo = Undo { cause, was_promoted: self.state.is_promoted(), unreadable_since: None };
+        let undo = Undo { cause, is_repair, was_promoted: self.state.is_promoted(), unreadable_since: None };
         self.enter(State::Undoing { stage: UndoStage::Gate, undo }, now);
     }
 

@@ -38,14 +38,20 @@ fn an_undo_that_no_failure_has_caused_waits_for_a_new_topic_too() {
 
 #[test]
 fn the_undo_of_a_failed_build_does_not_wait_for_a_new_topic() {
-    let mut deployer = Deployer { min_isr: 0, ..Deployer::new() };
-    deployer.request.has_undo = true;
-    deployer.reach_soak();
-    deployer.kafka = deployer.kafka.clone().with("new", &[&[4]], 0);
-    deployer.kafka.stop(5);
-    let step = deployer.finish();
-    assert!(step.message.ends_with("the deployment was undone"), "{step:?}");
-    assert!(deployer.brokers(ActionKind::Undo).contains(&4));
+    for is_automatic in [true, false] {
+        let mut deployer = Deployer { min_isr: 0, ..Deployer::new() };
+        deployer.request.has_undo = is_automatic;
+        deployer.reach_soak();
+        deployer.kafka = deployer.kafka.clone().with("new", &[&[4]], 0);
+        deployer.kafka.stop(5);
+        let mut step = deployer.finish();
+        if !is_automatic {
+            (deployer.request.cancel, deployer.request.has_undo) = (true, true);
+            step = deployer.finish();
+        }
+        assert!(step.message.ends_with("the deployment was undone"), "{step:?}");
+        assert!(deployer.brokers(ActionKind::Undo).contains(&4));
+    }
 }
 
 #[test]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from ..._file_names import backup_path, rollback_path, set_aside_rollback
+from ..._file_names import backup_path, has_outdated_rollback, rollback_path, set_aside_rollback
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import MeasureWrites
 from ..framework.options import LIMITS, argument, file, number, option, seconds
@@ -26,7 +26,7 @@ from ..framework.session import (
 from ..framework.shared import RunThrottle, throttle_arguments
 from ..framework.topic_configs import TopicConfig, configs_of
 from ..io.files import STANDARD_INPUT, name_of, read_text
-from ..io.output import journal_of
+from ..io.output import is_unfinished_run, journal_of
 from ..layout.grid import counted
 from ..layout.page import say
 
@@ -112,8 +112,7 @@ def apply(
     """
     from ..reports.execution import ApplyLog
 
-    is_stream = plan is not None and (plan == STANDARD_INPUT or (plan.exists() and not plan.is_file()))
-    if plan is not None and is_stream and journal is None and not cancel:
+    if plan is not None and journal is None and not _has_own_journal(plan) and not cancel:
         read_text("", plan)
         raise CommandError("a plan from a pipe needs --journal, so that the run can be resumed")
     journal = journal or (Path("throttles.journal") if plan is None else journal_of(plan))
@@ -179,8 +178,23 @@ def apply(
     return 0 if has_succeeded(step, cancel=cancel) else FOUND
 
 
+def _has_own_journal(plan: Path) -> bool:
+    """Returns whether a journal can be named after a plan: a file, or a JSON file that has been deleted."""
+    return plan != STANDARD_INPUT and (plan.is_file() or (plan.suffix == ".json" and not plan.exists()))
+
+
+def _check_is_current(rollback: Path, journal: Path) -> None:
+    """Rejects the rollback of a plan that has been replaced, and that `apply` has not seen since."""
+    plan = rollback.with_name(rollback.name.removesuffix(".rollback.json") + ".json")
+    is_beside = rollback_path(journal_of(plan)) == rollback and plan.is_file()
+    # An unfinished rollback is resumed.
+    if is_beside and not is_unfinished_run(journal) and has_outdated_rollback(journal_of(plan), plan):
+        raise CommandError(f"{rollback} undoes an earlier plan, not {plan}; to apply it anyway, rename it")
+
+
 def _new_plan(plan: Path, journal: Path, dry_run: bool) -> str:
     """Returns the plan to run. The rollback of another plan is renamed now, because connecting may fail too."""
+    _check_is_current(plan, journal)
     text = ""
     try:
         return (text := read_text("", plan))

@@ -56,12 +56,13 @@ def _needed_as(path: Path) -> str | None:
         return None
     if path.suffix == ".journal":
         return "the journal of a run"
-    if _is_unfinished(journal := journal_of(path)):
+    if is_unfinished_run(journal := journal_of(path)):
         return f"the plan of the unfinished run in {journal}, which apply resumes or cancels"
     return None
 
 
-def _is_unfinished(journal: Path) -> bool:
+def is_unfinished_run(journal: Path) -> bool:
+    """Returns whether a file is the journal of a run of `apply` that has not ended."""
     with suppress(OSError, EOFError, UnicodeError):
         return journal.is_file() and is_unfinished(text_of(journal))
     return False
@@ -71,7 +72,7 @@ def _may_be_needed(path: Path, option: str) -> bool:
     """Returns whether a file is named like a rollback, or may be the plan of an unfinished run with --journal."""
     journals = [*path.parent.glob("*.journal"), *Path().glob("*.journal")] if option == "--save" else []
     unmatched = (it for it in journals if not it.with_suffix(".json").exists())
-    return bool(ROLLBACK_NAME.search(path.name)) or any(map(_is_unfinished, unmatched))
+    return bool(ROLLBACK_NAME.search(path.name)) or any(map(is_unfinished_run, unmatched))
 
 
 @contextmanager

@@ -7,6 +7,7 @@ import warnings
 from collections.abc import Callable, Collection, Mapping
 from contextlib import ExitStack, closing
 from dataclasses import dataclass
+from io import IOBase
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -89,6 +90,9 @@ def apply(
     """
     if not isinstance(allow_uncoordinated, bool):
         raise TypeError(f"allow_uncoordinated: expected True or False, got {allow_uncoordinated!r}")
+    if isinstance(plan, IOBase):
+        # A run reads its plan several times.
+        plan = plan.read()
     cluster = Cluster(admin, timeout, topic_configs)
     cluster.wanted_configs = INSPECTED_CONFIGS
     if snapshot:
