@@ -279,9 +279,10 @@ impl SavedPlan {
     pub(crate) fn undoes(&self, plan: &Self) -> bool {
         let is_change = |it: &&Target| !it.is_new() && it.from.as_ref() != Some(&it.replicas);
         let changes: Vec<&Target> = plan.partitions.iter().filter(is_change).collect();
+        let may_follow =
+            |it: &Target, before: &Target| it.from.as_ref().is_none_or(|from| *from == before.replicas);
         let reverses = |(own, other): (&Target, &&Target)| {
-            own.row().key() == other.row().key()
-                && own.from.as_ref().is_none_or(|from| *from == other.replicas)
+            own.row().key() == other.row().key() && may_follow(own, other) && may_follow(other, own)
         };
         self.partitions.len() == changes.len() && self.partitions.iter().zip(&changes).all(reverses)
     }
