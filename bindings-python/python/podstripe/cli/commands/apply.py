@@ -185,7 +185,7 @@ def _has_own_journal(plan: Path) -> bool:
 
 def _check_is_current(rollback: Path, journal: Path) -> None:
     """Rejects the rollback of a plan that has been replaced, and that `apply` has not seen since."""
-    plan = rollback.with_name(rollback.name.removesuffix(".rollback.json") + ".json")
+    plan = rollback.parent / f"{rollback.name.removesuffix('.rollback.json')}.json"
     is_beside = rollback_path(journal_of(plan)) == rollback and plan.is_file()
     # An unfinished rollback is resumed.
     if is_beside and not is_unfinished_run(journal) and has_outdated_rollback(journal_of(plan), plan):
