@@ -115,7 +115,9 @@ def test_the_job_runs_during_a_deployment_and_does_not_fail_it(shell):
             shell(job())
         return False
 
-    steps, restarted, _ = deploy(shell, Build("good", ""), f"{QUICK} --soak 20", 0, interrupts=create)
+    # The deployment would wait for the topics with one replica.
+    options = f"{QUICK} --soak 20 --allow-downtime"
+    steps, restarted, _ = deploy(shell, Build("good", ""), options, 0, interrupts=create)
     assert (steps[-1]["status"], len(restarted)) == ("done", 6)
     until("the topics are shown", lambda: len(shapes(shell)) == len(topics) + 1)
     assert len(topics) >= 8 and pods_of(shell, topics[1]["name"]) == ["stable"] * 9 + ["canary"]
