@@ -126,9 +126,10 @@ def test_the_probe_is_a_gate_on_its_own_and_its_topic_is_no_violation(shell):
             reports.append(shell.json(audit))
 
     assert shell(probe, meanwhile=audit_meanwhile).endswith("good: brokers 4, 5, 6 passed the probe\n")
-    # The probe writes to the disks, which other processes use too.
-    sizes = dict.fromkeys(("disks", "fullestDisk", "overview"))
-    assert [report | sizes for report in reports] == [before | sizes]
+    # The probe also writes to the coordinators' topics, and other processes use the disks too.
+    sizes = dict.fromkeys(("disks", "fullestDisk", "busiestLeader", "overview"))
+    [report] = reports
+    assert report | sizes == before | sizes
     cluster.install({5: BUILDS["rejects-writes"].settings})
     verdict = last(shell(f"{probe} --json", status=1))["evidence"]
     assert [row["broker"] for row in verdict["brokers"] if row["status"] == "bad"] == [5]
