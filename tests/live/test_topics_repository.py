@@ -116,7 +116,7 @@ def test_the_job_runs_during_a_deployment_and_does_not_fail_it(shell):
         return False
 
     # The deployment would wait for the topics with one replica.
-    options = f"{QUICK} --soak 20 --allow-downtime"
+    options = f"{QUICK} --soak 60 --allow-downtime"
     steps, restarted, _ = deploy(shell, Build("good", ""), options, 0, interrupts=create)
     assert (steps[-1]["status"], len(restarted)) == ("done", 6)
     until("the topics are shown", lambda: len(shapes(shell)) == len(topics) + 1)
