@@ -273,6 +273,22 @@ def test_the_command_rejects_the_rollback_of_a_plan_that_has_been_replaced(is_re
     assert expected in without_cluster("plan.rollback.json").err
 
 
+@pytest.mark.parametrize("form", [Path, Path.read_text, lambda it: io.BytesIO(it.read_bytes())])
+@pytest.mark.parametrize("journal", ["plan.journal", "undo.journal", "runs/undo.journal"])
+def test_python_rejects_the_rollback_of_a_plan_that_has_been_replaced(after_a_run, form, journal):
+    Path("runs").mkdir()
+
+    def undo(name):
+        return apply(after_a_run, form(Path(name)), journal, confirm=lambda _: False, raise_errors=False).status
+
+    assert undo("plan.rollback.json") == "confirm"
+    Path("plan.json").write_text(plan([1], [2]))
+    apply(after_a_run, Path("plan.json"), "plan.journal", dry_run=True)
+    with pytest.raises(ExecutionError, match=r"undoes an earlier plan, not plan\.json"):
+        undo("plan.rollback.json")
+    assert undo(Path("plan.rollback.json").rename("wanted.json")) == "confirm"
+
+
 @pytest.mark.usefixtures("after_a_run")
 def test_a_mistyped_name_leaves_the_rollback_alone():
     assert without_cluster("plan").code == 2 and Path("plan.rollback.json").exists()

@@ -9,15 +9,27 @@ from pathlib import Path
 
 from ._dispatch import prepared
 from ._files import text_of
-from ._native import is_outdated_rollback
+from ._native import is_outdated_rollback, is_unfinished
+
+ROLLBACK_SUFFIX = ".rollback.json"
+
+
+def journal_of(plan: Path) -> Path:
+    """Returns the default journal of a plan: `plan.journal` for `plan.json`."""
+    return plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
+
+
+def is_unfinished_run(journal: Path) -> bool:
+    """Returns whether a file is the journal of a run of `apply` that has not ended."""
+    return is_unfinished(_text(journal))
 
 
 def rollback_path(journal: Path) -> Path:
     """Returns the rollback file of a run: `plan.rollback.json` for `plan.journal`."""
-    return journal.with_name(f"{journal.name.removesuffix('.journal')}.rollback.json")
+    return journal.with_name(f"{journal.name.removesuffix('.journal')}{ROLLBACK_SUFFIX}")
 
 
-def has_outdated_rollback(journal: Path, plan: object) -> bool:
+def _has_outdated_rollback(journal: Path, plan: object) -> bool:
     """Returns whether the rollback beside a journal is that of an earlier plan, and would pass for that of this one."""
     path = rollback_path(journal)
     return os.path.isfile(path) and is_outdated_rollback(_text(path), _text(journal), prepared({"plan": plan}))
@@ -25,16 +37,33 @@ def has_outdated_rollback(journal: Path, plan: object) -> bool:
 
 def set_aside_rollback(journal: Path, plan: object) -> Path | None:
     """Renames such a rollback, and returns its new name."""
-    if has_outdated_rollback(journal, plan):
+    if _has_outdated_rollback(journal, plan):
         with suppress(OSError):
             return rollback_path(journal).rename(numbered_path(rollback_path(journal)))
     return None
 
 
+def rollback_problem(plan: object, journal: Path) -> str | None:
+    """Returns an error message if `plan` is the rollback of a plan file that has been replaced since its run.
+
+    A text is compared with the rollbacks beside the journal and in the current folder.
+    """
+    files = [Path(plan)] if isinstance(plan, os.PathLike) else []
+    if isinstance(plan, str):
+        saved = (it for folder in (journal.parent, Path()) for it in sorted(folder.glob(f"*{ROLLBACK_SUFFIX}")))
+        files = [it for it in saved if _text(it).strip() == plan.strip()]
+    for rollback in (it for it in files if it.name.endswith(ROLLBACK_SUFFIX)):
+        newer = rollback.with_name(f"{rollback.name.removesuffix(ROLLBACK_SUFFIX)}.json")
+        # An unfinished rollback is resumed.
+        if newer.is_file() and _has_outdated_rollback(journal_of(newer), newer) and not is_unfinished_run(journal):
+            return f"{rollback} undoes an earlier plan, not {newer}; to apply it anyway, rename it"
+    return None
+
+
 def _text(path: Path) -> str:
-    """Returns the text of a file, which is empty if it cannot be read."""
+    """Returns the text of a regular file, which is empty if it cannot be read."""
     with suppress(OSError, EOFError, UnicodeError):
-        return text_of(path)
+        return text_of(path) if path.is_file() else ""
     return ""
 
 

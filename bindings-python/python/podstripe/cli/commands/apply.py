@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from ..._file_names import backup_path, has_outdated_rollback, rollback_path, set_aside_rollback
+from ..._file_names import backup_path, journal_of, rollback_path, rollback_problem, set_aside_rollback
 from ..errors import FOUND, CommandError, naming
 from ..framework.cluster import MeasureWrites
 from ..framework.options import LIMITS, argument, file, number, option, seconds
@@ -26,7 +26,6 @@ from ..framework.session import (
 from ..framework.shared import RunThrottle, throttle_arguments
 from ..framework.topic_configs import TopicConfig, configs_of
 from ..io.files import STANDARD_INPUT, name_of, read_text
-from ..io.output import is_unfinished_run, journal_of
 from ..layout.grid import counted
 from ..layout.page import say
 
@@ -183,18 +182,10 @@ def _has_own_journal(plan: Path) -> bool:
     return plan != STANDARD_INPUT and (plan.is_file() or (plan.suffix == ".json" and not plan.exists()))
 
 
-def _check_is_current(rollback: Path, journal: Path) -> None:
-    """Rejects the rollback of a plan that has been replaced, and that `apply` has not seen since."""
-    plan = rollback.parent / f"{rollback.name.removesuffix('.rollback.json')}.json"
-    is_beside = rollback_path(journal_of(plan)) == rollback and plan.is_file()
-    # An unfinished rollback is resumed.
-    if is_beside and not is_unfinished_run(journal) and has_outdated_rollback(journal_of(plan), plan):
-        raise CommandError(f"{rollback} undoes an earlier plan, not {plan}; to apply it anyway, rename it")
-
-
 def _new_plan(plan: Path, journal: Path, dry_run: bool) -> str:
     """Returns the plan to run. The rollback of another plan is renamed now, because connecting may fail too."""
-    _check_is_current(plan, journal)
+    if problem := rollback_problem(plan, journal):
+        raise CommandError(problem)
     text = ""
     try:
         return (text := read_text("", plan))

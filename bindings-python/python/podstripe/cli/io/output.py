@@ -11,9 +11,7 @@ from contextlib import contextmanager, redirect_stdout, suppress
 from pathlib import Path
 
 from ..._atomic import replacing
-from ..._file_names import backup_path, numbered_path, rollback_path
-from ..._files import text_of
-from ..._native import is_unfinished
+from ..._file_names import backup_path, is_unfinished_run, journal_of, numbered_path, rollback_path
 from ..errors import CommandError
 from ..layout.page import say
 from .files import STANDARD_INPUT
@@ -45,11 +43,6 @@ def check_outputs(outputs: Mapping[str, Path | None], inputs: Iterable[object]) 
         written.add(os.path.realpath(path))
 
 
-def journal_of(plan: Path) -> Path:
-    """Returns the default journal of a plan: `plan.journal` for `plan.json`."""
-    return plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
-
-
 def _needed_as(path: Path) -> str | None:
     """Returns what a run needs this file for, if it exists and one does."""
     if not os.path.isfile(path):
@@ -59,13 +52,6 @@ def _needed_as(path: Path) -> str | None:
     if is_unfinished_run(journal := journal_of(path)):
         return f"the plan of the unfinished run in {journal}, which apply resumes or cancels"
     return None
-
-
-def is_unfinished_run(journal: Path) -> bool:
-    """Returns whether a file is the journal of a run of `apply` that has not ended."""
-    with suppress(OSError, EOFError, UnicodeError):
-        return journal.is_file() and is_unfinished(text_of(journal))
-    return False
 
 
 def _may_be_needed(path: Path, option: str) -> bool:

@@ -16,7 +16,8 @@ from kafka.errors import IncompatibleBrokerVersion
 
 from ... import PlacementError
 from ..._calls import apply_step
-from ..._file_names import set_aside_rollback
+from ..._file_names import rollback_problem, set_aside_rollback
+from ..._files import text_of
 from ..._reads import DEFAULT_THROTTLE
 from .._admin import AdminLike
 from .._internals import addresses_of
@@ -65,7 +66,8 @@ def apply(
 
     The state of the run is kept in the file `journal`, and a call with the same file resumes it. Before the first
     change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`. The rollback of another plan
-    gets a number, such as `plan.rollback.1.json`, even if this plan does not start.
+    gets a number, such as `plan.rollback.1.json`, even if this plan does not start. A rollback raises `ExecutionError`
+    if another plan has replaced its `plan.json`.
 
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
     `dry_run`, the first step is returned and nothing is written or changed.
@@ -92,12 +94,14 @@ def apply(
         raise TypeError(f"allow_uncoordinated: expected True or False, got {allow_uncoordinated!r}")
     if isinstance(plan, IOBase):
         # A run reads its plan several times.
-        plan = plan.read()
+        plan = text_of(plan)
     cluster = Cluster(admin, timeout, topic_configs)
     cluster.wanted_configs = INSPECTED_CONFIGS
     if snapshot:
         options.setdefault("write_rates", write_rates_in(snapshot))
     is_cancelling = bool(options.get("cancel"))
+    if not is_cancelling and (problem := rollback_problem(plan, Path(journal))):
+        raise ExecutionError(problem)
     tolerate = warn if is_cancelling and plan is not None else None
     with opened(Path(journal), read_only=dry_run, tolerate=tolerate) as stored, ExitStack() as stack:
         if plan is not None and not (dry_run or is_cancelling):
