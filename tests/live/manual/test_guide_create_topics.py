@@ -60,6 +60,6 @@ def test_the_guide(tmp_path):
         "topics/shop.yaml": Step(before=save_the_file),
         "--fail-on difference": Step(before=add_a_file, after=the_files_match),
         "--total-partitions 24": Step(after=lambda box, _: expect(box, "invoices", 24)),
-        "--replica-assignment": Step(after=lambda box, _: expect(box, "prices", 18)),
+        "--replica-assignment": Step(after=lambda box, _: expect(box, "invoices", 30)),
     }
     guide.follow(PAGE, tmp_path, steps)
