@@ -269,7 +269,7 @@ def test_a_plan_that_extends_the_previous_one_does_not_inherit_its_rollback(afte
 def test_the_command_rejects_the_rollback_of_a_plan_that_has_been_replaced(is_replaced):
     if is_replaced:
         Path("plan.json").write_text(plan([1], [2]))
-    expected = "undoes an earlier plan, not plan.json" if is_replaced else "cannot connect"
+    expected = "undoes another plan, not plan.json" if is_replaced else "cannot connect"
     assert expected in without_cluster("plan.rollback.json").err
 
 
@@ -284,7 +284,7 @@ def test_python_rejects_the_rollback_of_a_plan_that_has_been_replaced(after_a_ru
     assert undo("plan.rollback.json") == "confirm"
     Path("plan.json").write_text(plan([1], [2]))
     apply(after_a_run, Path("plan.json"), "plan.journal", dry_run=True)
-    with pytest.raises(ExecutionError, match=r"undoes an earlier plan, not plan\.json"):
+    with pytest.raises(ExecutionError, match=r"undoes another plan, not plan\.json"):
         undo("plan.rollback.json")
     assert undo(Path("plan.rollback.json").rename("wanted.json")) == "confirm"
 

@@ -56,7 +56,7 @@ def rollback_problem(plan: object, journal: Path) -> str | None:
         newer = rollback.with_name(f"{rollback.name.removesuffix(ROLLBACK_SUFFIX)}.json")
         # An unfinished rollback is resumed.
         if newer.is_file() and _has_outdated_rollback(journal_of(newer), newer) and not is_unfinished_run(journal):
-            return f"{rollback} undoes an earlier plan, not {newer}; to apply it anyway, rename it"
+            return f"{rollback} undoes another plan, not {newer}; to apply it anyway, rename it"
     return None
 
 

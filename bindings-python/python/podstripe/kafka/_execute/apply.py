@@ -282,7 +282,7 @@ class _Driver:
     def _without_rule_topic(self, error: ExecutionError) -> ApplyStep:
         """Returns the first step of a run that cannot create the rule topic."""
         self.preparation, self.may_create_rule_topic = None, False
-        # If the brokers lack the requests for that topic, nobody could grant what is missing.
+        # Kafka always has Produce and Fetch. A server with only the admin API can have no rule topic at all.
         if not isinstance(error.__cause__, IncompatibleBrokerVersion):
             self.options["rule_topic_problem"] = str(error)
         step = self._first_step()
