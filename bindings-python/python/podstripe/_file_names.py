@@ -50,7 +50,7 @@ def rollback_problem(plan: object, journal: Path) -> str | None:
     """
     files = [Path(plan)] if isinstance(plan, os.PathLike) else []
     if isinstance(plan, str):
-        saved = (it for folder in (journal.parent, Path()) for it in sorted(folder.glob(f"*{ROLLBACK_SUFFIX}")))
+        saved = sorted({it for folder in (journal.parent, Path()) for it in folder.glob(f"*{ROLLBACK_SUFFIX}")})
         files = [it for it in saved if _text(it).strip() == plan.strip()]
     for rollback in (it for it in files if it.name.endswith(ROLLBACK_SUFFIX)):
         newer = rollback.with_name(f"{rollback.name.removesuffix(ROLLBACK_SUFFIX)}.json")
