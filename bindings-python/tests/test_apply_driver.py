@@ -273,7 +273,17 @@ def test_the_command_rejects_the_rollback_of_a_plan_that_has_been_replaced(is_re
     assert expected in without_cluster("plan.rollback.json").err
 
 
-@pytest.mark.parametrize("form", [Path, Path.read_text, lambda it: io.BytesIO(it.read_bytes())])
+@pytest.mark.parametrize(
+    "form",
+    [
+        Path,
+        Path.read_text,
+        Path.read_bytes,
+        lambda it: io.BytesIO(it.read_bytes()),
+        lambda it: json.loads(it.read_text()),
+    ],
+    ids=["path", "text", "bytes", "file", "parsed"],
+)
 @pytest.mark.parametrize("journal", ["plan.journal", "undo.journal", "runs/undo.journal"])
 def test_python_rejects_the_rollback_of_a_plan_that_has_been_replaced(after_a_run, form, journal):
     Path("runs").mkdir()
@@ -282,7 +292,7 @@ def test_python_rejects_the_rollback_of_a_plan_that_has_been_replaced(after_a_ru
         return apply(after_a_run, form(Path(name)), journal, confirm=lambda _: False, raise_errors=False).status
 
     assert undo("plan.rollback.json") == "confirm"
-    Path("plan.json").write_text(plan([1], [2]))
+    Path("plan.json").write_text(plan([2, 1], [1]))
     apply(after_a_run, Path("plan.json"), "plan.journal", dry_run=True)
     with pytest.raises(ExecutionError, match=r"undoes another plan, not plan\.json"):
         undo("plan.rollback.json")

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import json
 import os
+from collections.abc import Mapping
 from contextlib import suppress
 from itertools import count
 from pathlib import Path
@@ -46,18 +48,27 @@ def set_aside_rollback(journal: Path, plan: object) -> Path | None:
 def rollback_problem(plan: object, journal: Path) -> str | None:
     """Returns an error message if `plan` is the rollback of a plan file that has been replaced since its run.
 
-    A text is compared with the rollbacks beside the journal and in the current folder.
+    A plan that is not a path is compared with the rollbacks beside the journal and in the current folder.
     """
     files = [Path(plan)] if isinstance(plan, os.PathLike) else []
-    if isinstance(plan, str):
+    if isinstance(plan, str | bytes | Mapping):
         saved = sorted({it for folder in (journal.parent, Path()) for it in folder.glob(f"*{ROLLBACK_SUFFIX}")})
-        files = [it for it in saved if _text(it).strip() == plan.strip()]
+        files = [it for it in saved if _is_copy(plan, _text(it).strip())]
     for rollback in (it for it in files if it.name.endswith(ROLLBACK_SUFFIX)):
         newer = rollback.with_name(f"{rollback.name.removesuffix(ROLLBACK_SUFFIX)}.json")
         # An unfinished rollback is resumed.
         if newer.is_file() and _has_outdated_rollback(journal_of(newer), newer) and not is_unfinished_run(journal):
             return f"{rollback} undoes another plan, not {newer}; to apply it anyway, rename it"
     return None
+
+
+def _is_copy(plan: object, saved: str) -> bool:
+    """Returns whether a plan is this saved text, its bytes, or its parsed JSON."""
+    if isinstance(plan, str | bytes):
+        return plan.strip() == (saved if isinstance(plan, str) else saved.encode())
+    with suppress(ValueError, RecursionError):
+        return bool(plan == json.loads(saved))
+    return False
 
 
 def _text(path: Path) -> str:
