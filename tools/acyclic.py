@@ -45,7 +45,7 @@ LAYERS: dict[str, list[tuple[str, ...]]] = {
     "podstripe": [
         ("schema",),
         ("codes", "limits", "setter", "sorting", "spelling"),
-        ("error", "sorted_map"),
+        ("error", "findings", "sorted_map"),
         ("placement_error",),
         ("value",),
         ("state",),

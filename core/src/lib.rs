@@ -50,6 +50,7 @@ mod codes;
 mod deprecated;
 pub mod error;
 pub mod execute;
+mod findings;
 pub mod formats;
 pub mod limits;
 mod placement_error;

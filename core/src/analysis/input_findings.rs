@@ -4,11 +4,7 @@ use alloc::vec::Vec;
 use core::cmp::Reverse;
 
 use super::{Cause, Counts, Finding, FindingCode, Severity, Verdict, causes, similar_labels};
-use crate::{
-    cluster::Cluster,
-    sorting::OrderBy as _,
-    value::{Note, NoteCode},
-};
+use crate::{cluster::Cluster, sorting::OrderBy as _};
 
 /// Warnings about the input of a report.
 #[derive(Default)]
@@ -16,20 +12,13 @@ pub(crate) struct InputFindings(Vec<Finding>);
 
 impl InputFindings {
     /// Checks the cluster's labels, and moves the notes that affect the verdict out of `notes`.
-    pub(crate) fn take(notes: &mut Vec<Note>, cluster: &Cluster) -> Self {
-        let mut findings = Vec::new();
-        notes.retain(|note| {
-            let code = match note.code {
-                NoteCode::PartialView => FindingCode::PartialView,
-                NoteCode::PlanNotJson => FindingCode::PlanNotJson,
-                NoteCode::RuleUnknown => FindingCode::RuleUnknown,
-                _ => return true,
-            };
-            findings.push(Finding::new(code, Severity::Warning, &note.message));
-            false
-        });
+    pub(crate) fn take(notes: &mut Vec<Finding>, cluster: &Cluster) -> Self {
+        let mut findings: Vec<_> = notes.extract_if(.., |note| note.severity > Severity::Info).collect();
         for message in similar_labels(cluster.brokers()) {
-            findings.push(Finding::new(FindingCode::SimilarLabels, Severity::Warning, message));
+            let finding = Finding::note(FindingCode::SimilarLabels, message);
+            if !findings.contains(&finding) {
+                findings.push(finding);
+            }
         }
         Self(findings)
     }

@@ -15,7 +15,7 @@ use crate::{
     error::{are, count_of, listed, named},
     placement::RULE_TOPIC,
     state::{ClusterState, Published, Quorum, ids_where, missing},
-    value::{Note, brief},
+    value::brief,
 };
 
 /// The findings of a rollout that speak against every restart.
@@ -48,7 +48,7 @@ pub struct RestartCheck {
     /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The answer in words.
     pub overview: Overview,
 }

@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 use serde::Serialize;
 
 use super::{PartitionSet, Traffic};
-use crate::{analysis::Share, placement::CanarySpec, value::Note};
+use crate::{analysis::Share, findings::Finding, placement::CanarySpec};
 
 /// The effect of adding partitions on the mapping of keys to partitions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -28,7 +28,7 @@ pub struct KeyGrowth {
     /// The effect on non-canary traffic.
     pub other: SetGrowth,
     /// Notes about partition counts at which the rule does not split the topic.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 /// The effect of adding partitions on the keys of one kind of traffic.
@@ -59,7 +59,7 @@ pub fn key_growth(from: u32, to: u32, canary: &CanarySpec) -> KeyGrowth {
         let [before, after] = [from, to].map(|partitions| PartitionSet::new(partitions, canary, traffic));
         SetGrowth { before: before.len(), after: after.len(), moved: moved(&before, &after) }
     };
-    let mut notes: Vec<Note> = [from, to]
+    let mut notes: Vec<Finding> = [from, to]
         .iter()
         .filter_map(|size| PartitionSet::new(*size, canary, Traffic::Canary).note(canary))
         .collect();

@@ -1,8 +1,8 @@
 //! The partitions of a topic that one kind of traffic uses.
 
 use crate::{
+    findings::{Finding, FindingCode},
     placement::{CanarySpec, Matcher},
-    value::{Note, NoteCode},
 };
 
 /// The kind of client traffic.
@@ -110,23 +110,23 @@ impl PartitionSet {
 
     /// Returns a note if the rule does not split the topic, so that all clients share it.
     #[must_use]
-    pub fn note(&self, canary: &CanarySpec) -> Option<Note> {
+    pub fn note(&self, canary: &CanarySpec) -> Option<Finding> {
         if self.cut.is_some() {
             return None;
         }
         let (partitions, interval) = (self.partitions, canary.interval);
         Some(match interval {
-            ..=0 => Note::new(
-                NoteCode::NoCanaryPartition,
+            ..=0 => Finding::note(
+                FindingCode::NoCanaryPartition,
                 "no canary interval is set, so there is no canary partition: canary and other traffic share them all",
             ),
-            1 => Note::new(
-                NoteCode::OnlyCanaryPartitions,
+            1 => Finding::note(
+                FindingCode::OnlyCanaryPartitions,
                 "with a canary interval of 1 every partition is a canary partition: canary and other traffic share \
                  them all",
             ),
-            _ => Note::new(
-                NoteCode::NoCanaryPartition,
+            _ => Finding::note(
+                FindingCode::NoCanaryPartition,
                 format_args!(
                     "a topic of {partitions} partition(s) has no canary partition with a canary interval of \
                      {interval}: canary and other traffic share them all"

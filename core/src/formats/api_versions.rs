@@ -15,19 +15,14 @@
 use alloc::vec::Vec;
 
 use super::text::{BrokerLines, Line, Skipped, live_brokers_note, no_such_line, rack_in, shown_node};
-use crate::{
-    cluster::Broker,
-    error::Error,
-    limits::MAX_TEXT_BYTES,
-    value::{Note, checked_text},
-};
+use crate::{cluster::Broker, error::Error, findings::Finding, limits::MAX_TEXT_BYTES, value::checked_text};
 
 /// Reads the brokers. `source` names the input in errors.
 ///
 /// # Errors
 /// Returns `PARSE_ERROR` for a malformed line, for a broker that is listed twice and for a controller;
 /// `UNEXPECTED_FORMAT` for an input without a broker; `LIMIT_EXCEEDED`.
-pub fn parse_api_versions(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
+pub fn parse_api_versions(source: &str, text: &str, notes: &mut Vec<Finding>) -> Result<Vec<Broker>, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut brokers = BrokerLines::default();
     let mut skipped = Skipped::default();

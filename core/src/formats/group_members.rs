@@ -14,8 +14,9 @@ use alloc::{collections::BTreeSet, string::String, vec::Vec};
 use super::text::{Line, Skipped, or_file_name};
 use crate::{
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     limits::MAX_TEXT_BYTES,
-    value::{Note, NoteCode, Value, brief, checked_text},
+    value::{Value, brief, checked_text},
 };
 
 /// Which columns a table has.
@@ -34,7 +35,7 @@ struct Columns {
 pub(crate) fn group_members(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<(Value, BTreeSet<String>), Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let (mut columns, mut skipped) = (None, Skipped::default());
@@ -66,8 +67,8 @@ pub(crate) fn group_members(
         return Err(or_file_name(source, text, Error::new(ErrorCode::ParseError, what).with_field(source)));
     }
     skipped.note(notes);
-    notes.push(Note::new(
-        NoteCode::SubscriptionsUnknown,
+    notes.push(Finding::note(
+        FindingCode::SubscriptionsUnknown,
         "the table does not show subscriptions, so members are assumed to subscribe to all topics that the group \
          reads now",
     ));
@@ -161,7 +162,7 @@ fn assigned(line: &Line<'_>, text: &str) -> Result<Vec<(String, Vec<Value>)>, Er
 #[cfg(test)]
 mod tests {
     use super::group_members;
-    use crate::value::{Note, Value};
+    use crate::value::{Finding, Value};
     use alloc::{string::String, vec::Vec};
 
     const LIVE: &str = "
@@ -175,7 +176,7 @@ billing  b7ab        host-1            /10.0.0.12 app-1     3           orders(0
 billing  c31d                          /10.0.0.13 app-2     0           -
 ";
 
-    fn read(text: &str) -> Result<(Value, Vec<String>, Vec<Note>), String> {
+    fn read(text: &str) -> Result<(Value, Vec<String>, Vec<Finding>), String> {
         let mut notes = Vec::new();
         let read = group_members("members", text, &mut notes).map_err(|error| error.message().into());
         read.map(|(members, topics)| (members, topics.into_iter().collect(), notes))

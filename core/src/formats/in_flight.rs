@@ -14,9 +14,10 @@ use alloc::vec::Vec;
 use super::text::{Line, Skipped, Topics, no_such_line, state_notes};
 use crate::{
     error::Error,
+    findings::Finding,
     limits::MAX_TEXT_BYTES,
     state::{ClusterState, PartitionState},
-    value::{Note, checked_text},
+    value::checked_text,
 };
 
 const HEADING: &str = "Current partition reassignments:";
@@ -36,7 +37,7 @@ const NONE_FOUND: &str = "No partition reassignments found.";
 /// # Errors
 /// Returns `PARSE_ERROR` for a malformed line, or a partition that is listed twice; `UNEXPECTED_FORMAT` for another
 /// format; `LIMIT_EXCEEDED`.
-pub fn parse_in_flight(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+pub fn parse_in_flight(source: &str, text: &str, notes: &mut Vec<Finding>) -> Result<ClusterState, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut topics = Topics::new(source);
     let mut skipped = Skipped::default();

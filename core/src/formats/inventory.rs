@@ -15,9 +15,10 @@ use super::text::{
 use crate::{
     cluster::{Broker, Rack},
     error::{Error, listed},
+    findings::{Finding, FindingCode},
     limits::MAX_NAME_BYTES,
     state::{ClusterFacts, Part},
-    value::{Note, NoteCode, quoted},
+    value::quoted,
 };
 
 /// Reads the brokers of a table. An empty cell means no rack or no pod. Without a rack column, racks are unknown.
@@ -69,10 +70,13 @@ pub(super) fn parse_inventory(source: &str, table: Table<'_>) -> Result<ClusterF
     let ignored = (0..).zip(&header).filter(|(at, name)| !name.is_empty() && !columns.contains(&Some(*at)));
     if ignored.clone().next().is_some() {
         let names = listed(ignored.map(|(_, name)| quoted(name)));
-        notes.push(Note::new(NoteCode::FieldsIgnored, format_args!("ignored columns: {names}")));
+        notes.push(Finding::note(FindingCode::FieldsIgnored, format_args!("ignored columns: {names}")));
     }
     if let [_, None, ..] = columns {
-        notes.push(Note::new(NoteCode::RacksUnknown, "the table has no rack column, so racks are unknown"));
+        notes.push(Finding::note(
+            FindingCode::RacksUnknown,
+            "the table has no rack column, so racks are unknown",
+        ));
     }
     let [.., fenced, cordoned] = columns;
     (facts.scope.hides_fenced, facts.scope.hides_cordoned) = (fenced.is_none(), cordoned.is_none());

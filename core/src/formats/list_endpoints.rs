@@ -19,15 +19,20 @@ use super::text::{BrokerLines, EndpointColumns, Line, endpoints_heading, rack_in
 use crate::{
     cluster::Broker,
     error::{Error, ErrorCode, count_of},
+    findings::{Finding, FindingCode},
     limits::MAX_TEXT_BYTES,
-    value::{Note, NoteCode, checked_text},
+    value::checked_text,
 };
 
 /// Reads the table. Lines before its heading, and log lines between, are skipped and counted.
 ///
 /// # Errors
 /// Returns `PARSE_ERROR` for a malformed line and for a broker that is listed twice; `LIMIT_EXCEEDED`.
-pub fn parse_list_endpoints(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
+pub fn parse_list_endpoints(
+    source: &str,
+    text: &str,
+    notes: &mut Vec<Finding>,
+) -> Result<Vec<Broker>, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut brokers = BrokerLines::default();
     let mut columns = None;
@@ -52,14 +57,14 @@ pub fn parse_list_endpoints(source: &str, text: &str, notes: &mut Vec<Note>) -> 
         .with_field(source));
     };
     if !columns.state {
-        notes.push(Note::new(
-            NoteCode::FencedBrokersMissing,
+        notes.push(Finding::note(
+            FindingCode::FencedBrokersMissing,
             format_args!("the table was made without --include-fenced-brokers, so it omits fenced brokers"),
         ));
     }
     if skipped > 0 {
-        notes.push(Note::new(
-            NoteCode::LinesSkipped,
+        notes.push(Finding::note(
+            FindingCode::LinesSkipped,
             format_args!("{} skipped, not part of the table", count_of("line", skipped)),
         ));
     }

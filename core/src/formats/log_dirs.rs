@@ -25,9 +25,10 @@ use super::{
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
+    findings::Finding,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES},
     state::{DiskCapacity, Log, LogDirs, Sizes, SizesBuilder},
-    value::{Field, Note, ToJson as _, checked_text, quoted},
+    value::{Field, ToJson as _, checked_text, quoted},
 };
 
 const HEADINGS: [&str; 2] =
@@ -40,7 +41,7 @@ const NAME: &str = "the output of kafka-log-dirs --describe";
 /// Returns `PARSE_ERROR` with the line, also for the tool's own error; `UNEXPECTED_FORMAT` for another format;
 /// `INVALID_REQUEST` for an invalid field, and for a broker, a directory or a replica that is listed twice. A broker
 /// may have a replica twice in two directories if one of them is the copy being made.
-pub fn parse_log_dirs(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
+pub fn parse_log_dirs(source: &str, text: &str, notes: &mut Vec<Finding>) -> Result<LogDirs, Error> {
     Ok(parse_sizes(source, text, notes)?.0.to_log_dirs())
 }
 
@@ -48,7 +49,7 @@ pub fn parse_log_dirs(source: &str, text: &str, notes: &mut Vec<Note>) -> Result
 pub(crate) fn parse_sizes(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<(Sizes, Vec<DiskCapacity>), Error> {
     check_failed(source, text)?;
     let printed = as_printed(checked_text(source, text, MAX_TEXT_BYTES)?);
@@ -77,7 +78,7 @@ fn check_failed(source: &str, text: &str) -> Result<(), Error> {
     ))
 }
 
-pub(crate) fn sizes_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Sizes, Error> {
+pub(crate) fn sizes_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<Sizes, Error> {
     // Both have brokers, and a kcat listing may be given where sizes are asked for.
     if Format::of_value(field.value()) == Some(Format::KcatJson) {
         return Err(unexpected(&field.path(), Format::KcatJson.what(), NAME));

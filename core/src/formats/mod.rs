@@ -75,7 +75,6 @@ mod zookeeper;
 
 pub use crate::deprecated::formats::*;
 pub use crate::state::broker_list_text;
-pub use crate::value::{Note, NoteCode};
 #[cfg(feature = "schema")]
 pub(crate) use any::SnapshotData;
 pub use any::{

@@ -5,14 +5,15 @@ use alloc::{string::ToString as _, vec::Vec};
 use crate::{
     cluster::{Broker, Rack},
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     limits::MAX_BROKERS,
-    value::{Field, Note, NoteCode, Value},
+    value::{Field, Value},
 };
 
 /// Reads the brokers of an Amazon MSK node list. Returns `None` for any other JSON.
 pub(super) fn msk_brokers_from(
     field: &Field<'_>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Option<Vec<Broker>>, Error> {
     let Ok(root) = field.open_object("nodes") else { return Ok(None) };
     let Some(listed) = root.first_of(&["NodeInfoList", "nodeInfoList"])? else { return Ok(None) };
@@ -40,8 +41,8 @@ pub(super) fn msk_brokers_from(
         };
         brokers.push(Broker { rack: Rack::Unknown, ..Broker::new(id) });
     }
-    notes.push(Note::new(
-        NoteCode::RacksUnknown,
+    notes.push(Finding::note(
+        FindingCode::RacksUnknown,
         "MSK's node list shows no racks or broker states; give a rack map",
     ));
     Ok(Some(brokers))

@@ -23,9 +23,10 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
+    findings::Finding,
     limits::MAX_TEXT_BYTES,
     state::{Plan, Row},
-    value::{Note, Top, checked_text},
+    value::{Top, checked_text},
 };
 
 /// One of the two plans of an output.
@@ -59,7 +60,7 @@ const WANTED: Wanted<'_> = Wanted { key: "partitions", name: "a reassignment pla
 /// # Errors
 /// Returns `PARSE_ERROR` with the line number in the whole input; `INVALID_REQUEST` for an invalid field of a plan;
 /// `UNEXPECTED_FORMAT` for an input without a heading.
-pub fn parse_generate(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<GenerateOutput, Error> {
+pub fn parse_generate(source: &str, text: &str, notes: &mut Vec<Finding>) -> Result<GenerateOutput, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let Some(Halves { current, proposed }) = halves(source, text, notes)? else {
         return Err(Error::new(
@@ -82,7 +83,7 @@ pub fn parse_reassignment(
     source: &str,
     text: &str,
     half: Option<Half>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Plan, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let Some(Halves { current, proposed }) = halves(source, text, notes)? else {
@@ -111,7 +112,7 @@ pub fn parse_reassignment(
     Err(refused(source, ErrorCode::UnexpectedFormat, what, &half))
 }
 
-fn plan_of(source: &str, piece: Piece<'_>, half: &str, notes: &mut Vec<Note>) -> Result<Plan, Error> {
+fn plan_of(source: &str, piece: Piece<'_>, half: &str, notes: &mut Vec<Finding>) -> Result<Plan, Error> {
     let value = check_kind(source, value_of(source, piece)?, &WANTED)?;
     plan_from(&Top::of_text(&format!("{source}.{half}"), &value).field(), notes)
 }
@@ -124,7 +125,7 @@ struct Halves<'t> {
 }
 
 /// None if the text has neither heading.
-fn halves<'t>(source: &str, text: &'t str, notes: &mut Vec<Note>) -> Result<Option<Halves<'t>>, Error> {
+fn halves<'t>(source: &str, text: &'t str, notes: &mut Vec<Finding>) -> Result<Option<Halves<'t>>, Error> {
     // Where each heading ends, and its line: three at most.
     let mut headings: Vec<(usize, Piece<'t>)> = Vec::new();
     let mut at = 0;

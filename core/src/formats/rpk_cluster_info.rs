@@ -17,8 +17,9 @@ use super::text::{BrokerLines, Line, live_brokers_note, no_such_line, rack_in, r
 use crate::{
     cluster::{Broker, Rack},
     error::Error,
+    findings::Finding,
     limits::MAX_TEXT_BYTES,
-    value::{Note, checked_text},
+    value::checked_text,
 };
 
 /// Reads the brokers. `source` names the input in errors.
@@ -26,7 +27,11 @@ use crate::{
 /// # Errors
 /// Returns `PARSE_ERROR` for a malformed line and for a broker that is listed twice; `UNEXPECTED_FORMAT` for an input
 /// without the table; `LIMIT_EXCEEDED`.
-pub fn parse_rpk_cluster_info(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
+pub fn parse_rpk_cluster_info(
+    source: &str,
+    text: &str,
+    notes: &mut Vec<Finding>,
+) -> Result<Vec<Broker>, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut lines = Line::all(source, text);
     let Some(has_racks) = lines.find_map(|line| rpk_brokers_heading(line.text)) else {

@@ -23,10 +23,11 @@ use super::{
 use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES},
     placement::IsolationRules,
     state::{CORDONED_LOG_DIRS, ClusterFacts, Configs, LOG_DIRS, Part, rules_text},
-    value::{Note, NoteCode, checked_text, quoted},
+    value::{checked_text, quoted},
 };
 
 /// Reads `server.properties` files. Returns `None` for any other format.
@@ -68,7 +69,7 @@ pub(crate) fn server_properties(source: &str, text: &str) -> Result<Option<Clust
     let brokers = brokers.into_brokers();
     if brokers.iter().any(|broker| broker.rack == Rack::Unknown) {
         let message = "the properties do not show broker.rack, so racks are unknown";
-        notes.push(Note::new(NoteCode::RacksUnknown, message));
+        notes.push(Finding::note(FindingCode::RacksUnknown, message));
     }
     facts.snapshot.settings.rules = declared.map(|(_, rules)| rules).unwrap_or_default();
     (facts.snapshot.brokers, *facts.notes.of(Part::Brokers)) = (Some(brokers), notes);
@@ -167,7 +168,7 @@ impl<'p> Node<'p> {
     }
 
     /// Returns the broker with the property that has its id, or `None` if the file describes no broker.
-    fn broker(&self, notes: &mut Vec<Note>) -> Result<Option<(&'p Property, Broker)>, Error> {
+    fn broker(&self, notes: &mut Vec<Finding>) -> Result<Option<(&'p Property, Broker)>, Error> {
         if self.has_role("broker")? == Some(false) {
             return Ok(None);
         }
@@ -183,7 +184,7 @@ impl<'p> Node<'p> {
                 "broker {id}: Kafka reads the comment after {} as part of the name",
                 property.key
             );
-            notes.push(Note::new(NoteCode::SimilarLabels, message));
+            notes.push(Finding::note(FindingCode::SimilarLabels, message));
         }
         let rack = match rack {
             Some((_, name)) if is_variable(name) => Rack::Unknown,
@@ -197,7 +198,7 @@ impl<'p> Node<'p> {
     }
 
     /// Adds the configs that say whether the broker is cordoned, if any directory is.
-    fn add_cordon(&self, id: BrokerId, configs: &mut Configs, notes: &mut Vec<Note>) {
+    fn add_cordon(&self, id: BrokerId, configs: &mut Configs, notes: &mut Vec<Finding>) {
         match self.get(CORDONED_LOG_DIRS) {
             Ok(Some((_, dirs))) if !dirs.is_empty() => {
                 for name in LOG_DIRS.into_iter().chain([CORDONED_LOG_DIRS]) {
@@ -211,7 +212,7 @@ impl<'p> Node<'p> {
                 let message = format_args!(
                     "broker {id}: cannot read {CORDONED_LOG_DIRS}, so the broker may be cordoned"
                 );
-                notes.push(Note::new(NoteCode::NotRead, message));
+                notes.push(Finding::note(FindingCode::NotRead, message));
             }
         }
     }

@@ -20,10 +20,11 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     limits::MAX_BROKERS,
     placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRules},
     state::{ClusterFacts, Marks, Overrides},
-    value::{Note, NoteCode, Top, Value, brief, opens_json, quoted},
+    value::{Top, Value, brief, opens_json, quoted},
 };
 
 /// The settings in a `podstripe.toml`.
@@ -178,7 +179,7 @@ impl SettingsFile {
     }
 
     /// Names the settings that have no effect on a loaded cluster. A pod map is an input of its own.
-    fn skipped(&self) -> Option<Note> {
+    fn skipped(&self) -> Option<Finding> {
         let is_skipped = |name: &&str| {
             matches!(*name, "bootstrap-server" | "command-config" | "brokers" | "racks" | "balance")
                 || name.starts_with("exempt-") && self.get("canary-interval").is_none()
@@ -186,7 +187,7 @@ impl SettingsFile {
         let names: Vec<&str> = self.values.keys().copied().filter(is_skipped).collect();
         (!names.is_empty()).then(|| {
             let message = format!("skipped settings that only the command uses: {}", Joined(&names, ", "));
-            Note::new(NoteCode::LinesSkipped, message)
+            Finding::note(FindingCode::LinesSkipped, message)
         })
     }
 }

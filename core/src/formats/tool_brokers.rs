@@ -16,8 +16,9 @@ use super::{records::name_from, text::live_brokers_note};
 use crate::{
     cluster::{Broker, Rack},
     error::{Error, count_of},
+    findings::{Finding, FindingCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    value::{Field, Note, NoteCode, Object},
+    value::{Field, Object},
 };
 
 /// How a tool lists brokers.
@@ -70,7 +71,7 @@ const TOOLS: [Tool; 4] = [
 /// Reads the brokers, if one of these tools listed them.
 pub(crate) fn tool_brokers_from(
     field: &Field<'_>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Option<Vec<Broker>>, Error> {
     let Ok(root) = field.open_object("brokers") else { return Ok(None) };
     for tool in &TOOLS {
@@ -85,7 +86,7 @@ pub(crate) fn tool_brokers_from(
             }
             if brokers.iter().any(|broker| broker.rack == Rack::Unknown) {
                 let message = format_args!("{} shows no racks here, so racks are unknown", tool.name);
-                notes.push(Note::new(NoteCode::RacksUnknown, message));
+                notes.push(Finding::note(FindingCode::RacksUnknown, message));
             }
             return Ok(Some(brokers));
         }
@@ -93,17 +94,17 @@ pub(crate) fn tool_brokers_from(
     Ok(None)
 }
 
-fn cruise_control_notes(brokers: &[Broker], notes: &mut Vec<Note>) {
+fn cruise_control_notes(brokers: &[Broker], notes: &mut Vec<Finding>) {
     let message =
         "Cruise Control lists brokers that are down only if they have replicas; they are read as fenced";
-    notes.push(Note::new(NoteCode::FencedBrokersMissing, message));
+    notes.push(Finding::note(FindingCode::FencedBrokersMissing, message));
     let without = brokers.iter().filter(|broker| broker.rack == Rack::None).count();
     if without > 0 {
         let message = format!(
             "{} with the host as the rack, which in Cruise Control means no rack",
             count_of("broker", without)
         );
-        notes.push(Note::new(NoteCode::NullRack, message));
+        notes.push(Finding::note(FindingCode::NullRack, message));
     }
 }
 

@@ -18,10 +18,11 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
+    findings::Finding,
     limits::MAX_PARTITIONS,
     sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, Plan, PlanEntry, Row, TopicState},
-    value::{Field, Note, quoted},
+    value::{Field, quoted},
 };
 
 /// Reads a list of partitions: topics in input order, partitions ascending.
@@ -32,7 +33,7 @@ use crate::{
 pub fn parse_topicctl_partitions(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<ClusterState, Error> {
     read_as(source, text, &PARTITIONS, notes, partitions_from)
 }
@@ -40,7 +41,7 @@ pub fn parse_topicctl_partitions(
 pub(crate) const PARTITIONS: Wanted<'_> =
     Wanted { key: "", name: "topicctl's list of partitions", known_lines: &[] };
 
-pub(crate) fn partitions_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+pub(crate) fn partitions_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<ClusterState, Error> {
     let mut ignored = Ignored::default();
     // In the order of the text, each partition with its place there.
     let mut topics: Vec<(&str, Vec<(usize, PartitionState)>)> = Vec::new();
@@ -93,14 +94,14 @@ fn most() -> usize {
 /// # Errors
 /// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format; `INVALID_REQUEST` for an invalid
 /// field, for another strategy, and where `partitions` or `replicationFactor` contradicts the assignment.
-pub fn parse_topicctl_topic(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Plan, Error> {
+pub fn parse_topicctl_topic(source: &str, text: &str, notes: &mut Vec<Finding>) -> Result<Plan, Error> {
     read_as(source, text, &CONFIG, notes, topic_from)
 }
 
 pub(crate) const CONFIG: Wanted<'_> =
     Wanted { key: "spec", name: "a topicctl topic config, as JSON", known_lines: &[] };
 
-pub(crate) fn topic_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan, Error> {
+pub(crate) fn topic_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<Plan, Error> {
     let root = field.open_object("a topic config {meta, spec}")?;
     let meta = root.required("meta", "an object {name}")?;
     let name = meta.open_object("an object {name}")?.required("name", "the topic's name")?;

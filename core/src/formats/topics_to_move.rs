@@ -16,8 +16,9 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
+    findings::Finding,
     limits::MAX_TOPICS,
-    value::{Field, Note, Value, quoted},
+    value::{Field, Value, quoted},
 };
 
 const NAME: &str = "topics to move";
@@ -28,7 +29,11 @@ const NAME: &str = "topics to move";
 /// # Errors
 /// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format, such as a plan; `INVALID_REQUEST`
 /// for an invalid field, for a topic listed twice, or for an empty list; `INVALID_TOPIC_EXCEPTION` for an invalid name.
-pub fn parse_topics_to_move(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<String>, Error> {
+pub fn parse_topics_to_move(
+    source: &str,
+    text: &str,
+    notes: &mut Vec<Finding>,
+) -> Result<Vec<String>, Error> {
     read_as(source, text, &WANTED, notes, topics_to_move_from)
 }
 
@@ -38,7 +43,7 @@ pub(crate) const WANTED: Wanted<'_> = Wanted { key: "topics", name: NAME, known_
 ///
 /// # Errors
 /// As [`parse_topics_to_move`].
-pub(crate) fn topics_to_move_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<String>, Error> {
+pub(crate) fn topics_to_move_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<Vec<String>, Error> {
     if matches!(field.value(), Value::Map(_))
         && let Some(format) = Format::of_value(field.value()).filter(|format| *format != Format::TopicsToMove)
     {

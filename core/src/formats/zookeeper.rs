@@ -25,9 +25,10 @@ use super::{
 use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::Error,
+    findings::Finding,
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES},
     state::{ClusterState, PartitionState, TopicState, name_fault},
-    value::{Field, Note, Top, checked_text},
+    value::{Field, Top, checked_text},
 };
 
 const BROKERS: &str = "/brokers/ids/";
@@ -61,7 +62,7 @@ const KNOWN_LINES: [&str; 17] = [
 pub fn parse_zookeeper(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<(Vec<Broker>, ClusterState), Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let (pieces, others) = json_pieces(Piece { line: 1, text });

@@ -6,7 +6,7 @@ use crate::{
     analysis::{Judge, KafkaVersion, ignored_rules},
     cluster::{BrokerOrder, Cluster, ClusterView},
     error::Error,
-    formats::{Note, NoteCode},
+    findings::{Finding, FindingCode},
     placement::{Eligibility, IsolationRules},
     setter::setter,
     state::Marks,
@@ -57,13 +57,13 @@ impl RuledCluster {
     }
 
     /// The rules whose pod nobody declares, for reports that have no findings.
-    pub(crate) fn ignored_rules(&self) -> Result<Vec<Note>, Error> {
+    pub(crate) fn ignored_rules(&self) -> Result<Vec<Finding>, Error> {
         let mut findings = Vec::new();
         self.judged(|judge| {
             ignored_rules(judge, &mut findings);
             Ok(())
         })?;
-        Ok(findings.iter().map(|finding| Note::new(NoteCode::RuleIgnored, &finding.message)).collect())
+        Ok(findings.iter().map(|finding| Finding::note(FindingCode::RuleIgnored, &finding.message)).collect())
     }
 
     /// The cluster as a tool sees it: every broker that is registered.

@@ -10,7 +10,7 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     state::{PlacementDetails, Plan, PlanGoal},
-    value::{Decimal, Note},
+    value::Decimal,
 };
 
 /// Partitions with too few eligible brokers to reach the goal.
@@ -63,7 +63,7 @@ pub struct Reassigned {
     /// Partitions with too few eligible brokers to reach the goal.
     pub unreachable: Vec<Unreachable>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The root causes of the findings that `validate` also reports, most harmful first.
     pub causes: Vec<Cause>,
     /// The checks that were skipped for lack of input.

@@ -13,9 +13,9 @@ use crate::{
     },
     cluster::BrokerId,
     error::{count_of, listed},
+    findings::{Finding, FindingCode},
     sorting::OrderBy as _,
     state::{ClusterState, Leader, Marks, PartitionState, Plan, Row},
-    value::{Note, NoteCode},
 };
 
 /// A partition to elect a leader for.
@@ -43,7 +43,7 @@ pub struct Election {
     /// The partitions, by topic and partition.
     pub partitions: Vec<Elected>,
     /// Notes about the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The election in words.
     pub overview: Overview,
 }
@@ -83,7 +83,7 @@ pub fn election(
     if unknown > 0 {
         let message =
             format!("skipped because the input does not show the leader: {}", count_of("partition", unknown));
-        found.notes.push(Note::new(NoteCode::LeadersUnknown, message));
+        found.notes.push(Finding::note(FindingCode::LeadersUnknown, message));
     }
     found
 }
@@ -116,12 +116,12 @@ pub(crate) fn leave_out_harmful(
         false
     });
     for (code, why, skipped) in [
-        (NoteCode::ReplicaLacksData, "seems to have lost records", hollow),
-        (NoteCode::DemotedBroker, "is demoted or retiring", marked),
+        (FindingCode::ReplicaLacksData, "seems to have lost records", hollow),
+        (FindingCode::DemotedBroker, "is demoted or retiring", marked),
     ] {
         if !skipped.is_empty() {
             let message = format!("skipped because the preferred leader {why}: {}", listed(&skipped));
-            found.notes.push(Note::new(code, message));
+            found.notes.push(Finding::note(code, message));
         }
     }
 }

@@ -7,8 +7,9 @@ use crate::{
     analysis::{Overview, Reassignment, located, topics_of},
     cluster::BrokerId,
     error::{Error, ErrorCode, listed},
+    findings::{Finding, FindingCode},
     state::{ClusterState, PartitionState, Plan, PlanEntry, Row, TopicState},
-    value::{Note, NoteCode, brief},
+    value::brief,
 };
 
 /// The rollback of a plan.
@@ -20,7 +21,7 @@ pub struct Rollback {
     /// The plan that restores the assignment from before the plan, including log directories if known.
     pub plan: Plan,
     /// Notes about the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The rollback in words.
     pub overview: Overview,
 }
@@ -81,7 +82,7 @@ pub fn rollback(current: &ClusterState, plan: &Plan) -> Result<Rollback, Error> 
              later may never complete it",
             listed(&in_flight)
         );
-        back.notes.push(Note::new(NoteCode::CancelFirst, message));
+        back.notes.push(Finding::note(FindingCode::CancelFirst, message));
     }
     Ok(back)
 }

@@ -27,7 +27,6 @@ use crate::{
     cluster::BrokerId,
     error::{Error, are, count_of, listed, named},
     state::{ClusterState, NO_SIZES, PlacementDetails, Plan, PlanGoal, is_internal, missing},
-    value::{Note, NoteCode},
 };
 
 /// Returns a plan that reaches a goal with few moves.
@@ -317,7 +316,7 @@ fn move_of(change: &Change<'_>) -> PartitionMove {
 pub(crate) fn execution_notes<'p>(
     judge: &Judge<'_>,
     pairs: impl IntoIterator<Item = (&'p Plan, &'p Plan)>,
-) -> Vec<Note> {
+) -> Vec<Finding> {
     let mut ids = BTreeSet::new();
     for (plan, rollback) in pairs {
         for (planned, restored) in plan.entries.iter().zip(&rollback.entries) {
@@ -338,7 +337,7 @@ pub(crate) fn execution_notes<'p>(
             "{who} would reject the rollback, because it names unregistered or cordoned {}",
             named(&refused)
         );
-        notes.push(Note::new(NoteCode::RollbackRejected, message));
+        notes.push(Finding::note(FindingCode::RollbackRejected, message));
     }
     if !down.is_empty() {
         let message = format!(
@@ -347,7 +346,7 @@ pub(crate) fn execution_notes<'p>(
             named(&down),
             are(down.len())
         );
-        notes.push(Note::new(NoteCode::SourceBrokerDown, message));
+        notes.push(Finding::note(FindingCode::SourceBrokerDown, message));
     }
     notes
 }

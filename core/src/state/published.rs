@@ -10,8 +10,8 @@ use super::{
 use crate::{
     cluster::{Broker, BrokerId},
     error::named,
+    findings::{Finding, FindingCode},
     placement::{IsolationRules, RULE_TOPIC},
-    value::{Note, NoteCode},
 };
 
 /// The brokers of each pod, sorted.
@@ -163,15 +163,15 @@ impl Published {
     }
 
     /// Returns the note for a report that uses these brokers and rules.
-    pub(crate) fn note(&self, brokers: &[Broker], rules: &IsolationRules) -> Option<Note> {
+    pub(crate) fn note(&self, brokers: &[Broker], rules: &IsolationRules) -> Option<Finding> {
         if let Some(problem) = &self.problem {
-            return Some(Note::new(
-                NoteCode::RuleUnknown,
+            return Some(Finding::note(
+                FindingCode::RuleUnknown,
                 format_args!("the cluster's rule is unknown: {problem}"),
             ));
         }
         let difference = self.difference(brokers, rules)?;
-        Some(Note::new(NoteCode::RuleReplaced, format_args!("this is a what-if: {difference}")))
+        Some(Finding::note(FindingCode::RuleReplaced, format_args!("this is a what-if: {difference}")))
     }
 }
 

@@ -9,8 +9,8 @@ use super::{
 };
 use crate::{
     cluster::{Broker, BrokerId},
+    findings::{Finding, FindingCode},
     placement::{IsolationRules, RULE_TOPIC},
-    value::{Note, NoteCode},
 };
 
 /// The rules and settings that a cluster was loaded with.
@@ -78,7 +78,7 @@ impl Settings {
     }
 
     /// Returns the note that the cluster's rule is unknown, or that these rules and pods are not the published ones.
-    pub(crate) fn rule_note(&self, brokers: &[Broker], lists_rule_topic: bool) -> Option<Note> {
+    pub(crate) fn rule_note(&self, brokers: &[Broker], lists_rule_topic: bool) -> Option<Finding> {
         if let Some(published) = &self.published {
             return published.note(brokers, &self.rules);
         }
@@ -86,22 +86,22 @@ impl Settings {
             "the cluster's rule is unknown: the input lists topic {RULE_TOPIC} without its records; use a snapshot \
              of the live cluster, add the topic's records, or give the rule and pods"
         );
-        (lists_rule_topic && !self.has_rules()).then(|| Note::new(NoteCode::RuleUnknown, message))
+        (lists_rule_topic && !self.has_rules()).then(|| Finding::note(FindingCode::RuleUnknown, message))
     }
 }
 
 /// Returns whether topics include the rule topic. The notes of an earlier result take precedence: its topics may be
 /// filtered, or its caller may have chosen to go without a rule.
-pub(crate) fn lists_unread_rule(topics: Option<&ClusterState>, notes: &[Note]) -> bool {
+pub(crate) fn lists_unread_rule(topics: Option<&ClusterState>, notes: &[Finding]) -> bool {
     let has = |code| notes.iter().any(|note| note.code == code);
-    has(NoteCode::RuleUnknown)
-        || !has(NoteCode::RuleReplaced) && topics.is_some_and(|it| it.topic(RULE_TOPIC).is_some())
+    has(FindingCode::RuleUnknown)
+        || !has(FindingCode::RuleReplaced) && topics.is_some_and(|it| it.topic(RULE_TOPIC).is_some())
 }
 
 /// Returns a note if other rules replace those of a cluster.
-pub(crate) fn replacement_note(carried: &IsolationRules, given: &IsolationRules) -> Option<Note> {
+pub(crate) fn replacement_note(carried: &IsolationRules, given: &IsolationRules) -> Option<Finding> {
     (!carried.as_slice().is_empty() && carried != given).then(|| {
         let (given, carried) = (rules_text(given), rules_text(carried));
-        Note::new(NoteCode::RuleReplaced, format_args!("using {given}, but the cluster has {carried}"))
+        Finding::note(FindingCode::RuleReplaced, format_args!("using {given}, but the cluster has {carried}"))
     })
 }

@@ -1,10 +1,10 @@
 //! Producers and consumers that keep to the canary's split.
 
 use podstripe::{
+    analysis::FindingCode,
     analysis::Share,
     api::{PartitionForRequest, partition_for},
     client::{Draw, PartitionSet, Partitioner, Sticky, Traffic, key_growth, murmur2},
-    formats::NoteCode,
     java::{JavaRandom, RandomBits},
     placement::{CanarySpec, Matcher},
 };
@@ -64,9 +64,9 @@ fn no_record_lands_among_the_partitions_of_the_other_traffic() {
 #[test]
 fn a_topic_that_the_rule_does_not_cut_is_for_all_and_says_so() {
     for (partitions, interval, code) in [
-        (9, 10, NoteCode::NoCanaryPartition),
-        (9, 0, NoteCode::NoCanaryPartition),
-        (9, 1, NoteCode::OnlyCanaryPartitions),
+        (9, 10, FindingCode::NoCanaryPartition),
+        (9, 0, FindingCode::NoCanaryPartition),
+        (9, 1, FindingCode::OnlyCanaryPartitions),
     ] {
         let canary = every(interval);
         for traffic in [Traffic::Canary, Traffic::Other] {

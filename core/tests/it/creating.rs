@@ -9,7 +9,7 @@ use podstripe::{
     },
     cluster::Broker,
     execute::SavedPlan,
-    formats::{NoteCode, parse_topics_files},
+    formats::parse_topics_files,
     state::DesiredTopic,
     value::{ToJson as _, Value},
 };
@@ -36,7 +36,7 @@ fn desired_topics_keep_their_configs_until_they_exist() {
     let again = cluster.after_with(&plan, &details).unwrap().place(&options).unwrap();
     // Only the topic that Kafka would reject is still missing.
     assert_eq!(again.topics.iter().map(|topic| topic.name.as_str()).collect::<Vec<_>>(), ["strict"]);
-    assert_eq!(again.notes[0].code, NoteCode::ChangeRejected);
+    assert_eq!(again.notes[0].code, FindingCode::ChangeRejected);
 }
 
 #[test]

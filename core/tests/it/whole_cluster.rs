@@ -1,12 +1,13 @@
 //! The typed methods that place topics on a cluster, and keep its rule.
 
 use podstripe::{
+    analysis::FindingCode,
     api::{
         ClusterModel, Partitions, PlaceRequest, TopicRequest,
         options::{AuditOptions, PlaceOptions, PlanOptions, RecommendOptions, ValidateOptions},
         place,
     },
-    value::{NoteCode, ToJson as _, Value},
+    value::{ToJson as _, Value},
 };
 
 const SNAPSHOT: &str = include_str!("../../../examples/data/kafka-4.4/snapshot.json");
@@ -67,5 +68,5 @@ fn clusters_differ_in_their_assignments_and_rules() {
     let planned = cluster.isolate(&PlanOptions::default()).unwrap();
     let found = stock.diff(&cluster.after(&planned.plan).unwrap()).unwrap();
     assert_eq!(found.partitions.len(), planned.moves.len());
-    assert!(found.notes.iter().any(|note| note.code == NoteCode::RulesDiffer));
+    assert!(found.notes.iter().any(|note| note.code == FindingCode::RulesDiffer));
 }

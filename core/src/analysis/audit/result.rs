@@ -4,12 +4,9 @@ use alloc::vec::Vec;
 use serde::Serialize;
 
 use super::{failures::WorstFailure, health::Health, isolation::Isolation, leaders::BusiestLeader};
-use crate::{
-    analysis::{
-        BrokerDisk, BrokerLoad, Cause, Counts, DoubtfulBroker, Finding, FullestDirectory, NotChecked,
-        Overview, SetBalance, Verdict,
-    },
-    value::Note,
+use crate::analysis::{
+    BrokerDisk, BrokerLoad, Cause, Counts, DoubtfulBroker, Finding, FullestDirectory, NotChecked, Overview,
+    SetBalance, Verdict,
 };
 
 /// The spread of partitions across racks.
@@ -71,7 +68,7 @@ pub struct Audit {
     /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The health check in words: availability, disks, leaders, failures and isolation.
     pub overview: Overview,
     /// The fullest log directory among those of known capacity, or `None` if there is none.

@@ -33,9 +33,9 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{are, named},
+    findings::{Finding, FindingCode},
     placement::IsolationRule,
     state::{ClusterState, Sizes, TopicState},
-    value::{Note, NoteCode},
 };
 
 /// How the failing brokers were selected.
@@ -112,7 +112,7 @@ pub struct BlastRadius {
     /// The coordinator of each requested group.
     pub groups: Vec<GroupCoordinator>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// What the selected brokers affect through coordinators and the quorum, or `None` if none were selected.
     pub indirect: Option<IndirectReach>,
     /// The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write rates.
@@ -188,13 +188,13 @@ pub(crate) fn blast_radius(
 }
 
 /// Brokers with replicas that are not registered are in no pod and no rack.
-fn unknown_brokers(strangers: &BTreeSet<BrokerId>) -> Note {
+fn unknown_brokers(strangers: &BTreeSet<BrokerId>) -> Finding {
     let strangers: Vec<BrokerId> = strangers.iter().copied().collect();
     let (brokers, are) = (named(&strangers), are(strangers.len()));
     let message = format!(
         "{brokers} {are} assigned replicas but not registered, and so not counted in any pod or rack"
     );
-    Note::new(NoteCode::UnknownBrokers, message)
+    Finding::note(FindingCode::UnknownBrokers, message)
 }
 
 /// What is counted in the pass over the partitions.

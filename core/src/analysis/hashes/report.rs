@@ -16,9 +16,10 @@ use crate::{
     analysis::{Group, GroupType, Overview, Racks, by_name, check_whole, group_hash},
     cluster::Cluster,
     error::{Error, ErrorCode},
+    findings::Finding,
     limits::MAX_STEPS,
     state::{ClusterState, TopicId, TopicState},
-    value::{Decimal, Note},
+    value::Decimal,
 };
 
 /// A topic's hash, as computed by Kafka 4.1 and later.
@@ -69,7 +70,7 @@ pub struct TopicHashes {
     /// The groups, in the order given.
     pub groups: Vec<GroupHash>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The number of known hashes, in words.
     pub overview: Overview,
 }

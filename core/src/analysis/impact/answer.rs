@@ -13,11 +13,8 @@ use super::{
     plan_time::PlanTime,
     topic_epochs::HashChange,
 };
-use crate::{
-    analysis::{
-        BrokerDisk, Cause, Counts, DirectoryCost, DirectoryMove, Finding, NotChecked, Overview, Verdict,
-    },
-    value::Note,
+use crate::analysis::{
+    BrokerDisk, Cause, Counts, DirectoryCost, DirectoryMove, Finding, NotChecked, Overview, Verdict,
 };
 
 /// The cost of executing a plan. Unknown sizes are `None` and are excluded from totals.
@@ -84,7 +81,7 @@ pub struct Impact {
     /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The root causes of the findings that `validate` also reports, most harmful first.
     pub causes: Vec<Cause>,
     /// The data and disk use of each broker that reported its log directories.

@@ -34,7 +34,6 @@ use crate::{
     cluster::BrokerId,
     error::{Error, count_of, listed},
     state::{PartitionState, Row},
-    value::{Note, NoteCode},
 };
 
 /// Bytes that a follower may fetch before a throttle slows it down (`replica.fetch.max.bytes`).
@@ -273,12 +272,12 @@ impl Walk<'_> {
                 count_of("partition", self.in_flight.len()),
                 listed(&self.in_flight)
             );
-            notes.push(Note::new(NoteCode::ReassignmentInFlight, message));
+            notes.push(Finding::note(FindingCode::ReassignmentInFlight, message));
         }
         if throttle.is_some_and(|rate| rate.get() < FIRST_FETCH) && !self.copies.sent.is_empty() {
             let message = "each copy starts with a fetch of about 1 MB, which exceeds a throttle below 1 MB/s, so \
                  copying may be faster than estimated";
-            notes.push(Note::new(NoteCode::ThrottleOverrun, message));
+            notes.push(Finding::note(FindingCode::ThrottleOverrun, message));
         }
         let mut not_checked = judge.not_checked();
         if !self.input.current.shows_isr() {

@@ -6,7 +6,8 @@ use serde::Serialize;
 use super::units::size_text;
 use crate::{
     analysis::Severity,
-    value::{Decimal, Note, NoteCode},
+    findings::{Finding, FindingCode},
+    value::Decimal,
 };
 
 /// One line of an overview.
@@ -32,9 +33,10 @@ impl OverviewLine {
     }
 
     /// Returns a line for each note that can make the rest of an overview wrong.
-    pub(crate) fn input_doubts(notes: &[Note]) -> Vec<Self> {
+    pub(crate) fn input_doubts(notes: &[Finding]) -> Vec<Self> {
         let mut lines = Vec::new();
-        for code in [NoteCode::InputsConflict, NoteCode::PartitionsMissing, NoteCode::ChangeRejected] {
+        for code in [FindingCode::InputsConflict, FindingCode::PartitionsMissing, FindingCode::ChangeRejected]
+        {
             for note in notes.iter().filter(|note| note.code == code) {
                 lines.push(Self::new("input", &note.message).marked(Some(Severity::Info)));
             }

@@ -10,7 +10,7 @@ use super::{
     problems::{OverviewRisk, Problems},
     text::{one_line, one_screen},
 };
-use crate::{analysis::NotChecked, value::Note};
+use crate::{analysis::NotChecked, findings::Finding};
 
 /// A result in a few lines for people, as the command shows it. The wording may change in any release.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -63,7 +63,7 @@ impl Overview {
         headline: String,
         lines: Vec<OverviewLine>,
         not_checked: Vec<NotChecked>,
-        notes: &[Note],
+        notes: &[Finding],
     ) -> Self {
         Self::with_remarks(headline, lines, not_checked, &Self::note_lines(notes))
     }
@@ -94,7 +94,7 @@ impl Overview {
     }
 
     /// Returns the remarks for these notes.
-    pub(crate) fn note_lines(notes: &[Note]) -> Vec<String> {
+    pub(crate) fn note_lines(notes: &[Finding]) -> Vec<String> {
         notes.iter().map(|note| format!("note: {}", note.message)).collect()
     }
 }

@@ -25,7 +25,7 @@ use crate::{
     cluster::BrokerId,
     sorting::OrderBy as _,
     state::{Row, missing},
-    value::{Note, brief},
+    value::brief,
 };
 
 /// The kind of change to a partition.
@@ -70,7 +70,7 @@ pub struct Diff {
     /// Problems that prevent reaching the second assignment. Empty unless brokers are given.
     pub findings: Vec<Finding>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The differences in words.
     pub overview: Overview,
 }

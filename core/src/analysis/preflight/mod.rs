@@ -53,7 +53,7 @@ use crate::{
     cluster::{BrokerId, BrokerOrder, Cluster},
     error::{count_of, listed, named},
     placement::{Eligibility, IsolationRules},
-    value::{Note, brief},
+    value::brief,
 };
 
 /// The result of a preflight check.
@@ -105,7 +105,7 @@ pub struct Preflight {
     /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The data that each pod holds under the rules. Empty without rules, current topics or replica sizes.
     pub disks: Vec<PodDisk>,
     /// The check in words: whether topics can be created, and their exposure and load under the rules.

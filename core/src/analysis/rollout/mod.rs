@@ -62,7 +62,7 @@ use crate::{
     error::Error,
     sorting::OrderBy as _,
     state::{ClusterState, ids_where},
-    value::{Note, quoted},
+    value::quoted,
 };
 
 /// Brokers that can be restarted together.
@@ -122,7 +122,7 @@ pub struct Rollout {
     /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The overall result: fine if there are no warnings or errors.
     pub verdict: Verdict,
     /// The number of findings of each severity.

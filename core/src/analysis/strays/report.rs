@@ -34,9 +34,10 @@ use crate::{
     analysis::{Overview, place_of},
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
+    findings::{Finding, FindingCode},
     sorting::OrderBy as _,
     state::{ClusterState, DiskLog, Disks, IdOnDisk, MovedState, TopicId, TopicState, UnscannedDir},
-    value::{Decimal, Note, NoteCode, brief},
+    value::{Decimal, brief},
 };
 
 /// The controllers' own log, which no metadata of brokers lists.
@@ -115,7 +116,7 @@ pub struct Strays {
     /// Size of stray logs in bytes, for each broker that has any.
     pub stray_bytes_by_broker: BTreeMap<BrokerId, Decimal>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The result in words.
     pub overview: Overview,
 }
@@ -186,7 +187,7 @@ pub fn find_strays(state: &ClusterState, disks: &Disks, completeness: Completene
              are missing. If it is complete, set containsAllReplicas",
             count_of("log", unknown.len())
         );
-        answer.notes.push(Note::new(NoteCode::ListingMayBePartial, message));
+        answer.notes.push(Finding::note(FindingCode::ListingMayBePartial, message));
     }
     answer.unknown = unknown.iter().map(|log| found(log, None, None)).collect();
     answer.unscanned.clone_from(&disks.unscanned);

@@ -18,7 +18,7 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, Fact, LogDirs, Part, Quorum},
-    value::{Note, NoteCode, Value},
+    value::Value,
 };
 
 options! {
@@ -77,7 +77,10 @@ impl ClusterModel<'_> {
             if !options.allow_empty {
                 return Err(error);
             }
-            notes.push(Note::new(NoteCode::EmptyListing, "no partitions matched, so nothing was checked"));
+            notes.push(Finding::note(
+                FindingCode::EmptyListing,
+                "no partitions matched, so nothing was checked",
+            ));
         }
         let limits = self.disk_limits(options.max_disk_percent);
         let disks = CurrentUse::new(&limits);

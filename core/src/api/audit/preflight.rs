@@ -23,7 +23,7 @@ use crate::{
     planning::{place::checks::check_unique, ruled_cluster::RuledCluster},
     setter::setter,
     state::{ClusterState, Coverage, LogDirs, NO_SIZES, Part, PlacementDetails, Row},
-    value::{Field, Note, Value},
+    value::{Field, Value},
 };
 
 options! {

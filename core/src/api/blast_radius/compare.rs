@@ -11,6 +11,7 @@ use crate::{
         request::{declared::Signature, inputs::plan_from_input, object::missing, parts},
     },
     error::{Error, ErrorCode, refused},
+    findings::Finding,
     formats::{Half, exemptions_from},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     placement::{Exemptions, Spread},
@@ -24,7 +25,7 @@ use crate::{
     },
     spelling::Name,
     state::{NO_SIZES, Origin, Part},
-    value::{Field, Note, Value},
+    value::{Field, Value},
 };
 
 /// The most choices of one call.
@@ -117,7 +118,7 @@ impl CompareRequest {
 }
 
 impl Choice {
-    fn from_field(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Self, Error> {
+    fn from_field(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<Self, Error> {
         let known = ["interval", "podSize", "replicationFactor", "seed", "bestOf", "spread", "plan"];
         let object = field.object("a choice", &known)?;
         let invalid = ErrorCode::InvalidRequest;

@@ -17,12 +17,13 @@ use crate::{
     },
     cluster::Cluster,
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::{brokers_from_data, topics_from_data},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, Group, LogDirs, Part, Quorum, Sizes},
-    value::{Note, NoteCode, Value},
+    value::Value,
 };
 
 options! {
@@ -106,7 +107,7 @@ impl ClusterModel<'_> {
             set.writes = analysis::hosted_writes(current, self.sizes(), &set.brokers);
         }
         let measured = self.write_rates().map(analysis::OverviewLine::write_rates);
-        found.notes.extend(measured.map(|line| Note::new(NoteCode::WritesMeasured, line.text)));
+        found.notes.extend(measured.map(|line| Finding::note(FindingCode::WritesMeasured, line.text)));
         if found.set.is_some() {
             found.writes = analysis::hosted_writes(current, self.sizes(), &selected);
             let ids = self.groups().iter().map(|group| &group.id).chain(&options.group_ids);

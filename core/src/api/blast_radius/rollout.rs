@@ -17,11 +17,12 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, LogDirs, Part, Quorum},
-    value::{Field, Note, NoteCode, Value, quoted},
+    value::{Field, Value, quoted},
 };
 
 options! {
@@ -94,13 +95,13 @@ impl ClusterModel<'_> {
             None
         };
         if current.topics.iter().any(|topic| topic.partial)
-            || notes.iter().any(|note| note.code == NoteCode::PartitionsMissing)
+            || notes.iter().any(|note| note.code == FindingCode::PartitionsMissing)
         {
             let message = "the listing is filtered or truncated, so a step may interrupt partitions that it does not \
          show; describe all topics";
-            notes.push(Note::new(NoteCode::PartialView, message));
+            notes.push(Finding::note(FindingCode::PartialView, message));
         }
-        let is_partial = notes.iter().any(|note| note.code == NoteCode::PartialView);
+        let is_partial = notes.iter().any(|note| note.code == FindingCode::PartialView);
         let RolloutOptions { allow_downtime, max_exposure_percent, .. } = *options;
         let safeguards = Safeguards {
             quorum: self.details.quorum.as_ref(),

@@ -18,6 +18,7 @@ use crate::{
     },
     client::{self, Assigned, Assignor, CanaryMembers, GroupTopic, Member},
     error::{Error, ErrorCode},
+    findings::Finding,
     formats::{exempting, group_members, names_from},
     limits::{MAX_MEMBERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_SUBSCRIPTIONS, MAX_TOPICS},
     placement::{CanarySpec, Exemptions, IsolationRules},
@@ -25,7 +26,7 @@ use crate::{
     setter::setter,
     sorting::CollectByInsertion as _,
     state::{ClusterFacts, ClusterState, Part, Settings, TopicId, replacement_note},
-    value::{Field, Note, Object, Top, Value, brief, opens_json},
+    value::{Field, Object, Top, Value, brief, opens_json},
 };
 
 const FIELDS: &[Declared] = fields! {
@@ -78,7 +79,7 @@ pub struct AssignPartitionsRequest {
     /// Which members are canaries.
     pub canary_members: CanaryMembers,
     /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The topics that have no canary partitions.
     pub exempt: Exemptions,
 }
@@ -132,7 +133,7 @@ impl AssignPartitionsRequest {
 fn rule_in(
     object: &Object<'_>,
     facts: &ClusterFacts<'_>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Option<(CanarySpec, Exemptions)>, Error> {
     let given = canary_in(object)?;
     let Some(current) = object.get("current")? else { return Ok(given) };
@@ -201,7 +202,11 @@ fn topics_of(state: &ClusterState) -> Vec<GroupTopic> {
 }
 
 /// The members as data, as JSON, or as `kafka-consumer-groups` prints them.
-fn members_in(field: &Field<'_>, topics: &[GroupTopic], notes: &mut Vec<Note>) -> Result<Vec<Member>, Error> {
+fn members_in(
+    field: &Field<'_>,
+    topics: &[GroupTopic],
+    notes: &mut Vec<Finding>,
+) -> Result<Vec<Member>, Error> {
     let names = || topics.iter().map(|topic| topic.name.clone()).collect();
     let Value::Text(text) = field.value() else { return members_from(field, topics, &names()) };
     let path = field.path();

@@ -10,8 +10,9 @@ use crate::{
     api::request::declared::{Declared, Signature, fields},
     client::{Draw, Partitioner},
     error::Error,
+    findings::Finding,
     limits::MAX_VALUES,
-    value::{Note, Value},
+    value::Value,
 };
 
 const FIELDS: &[Declared] = fields! {
@@ -56,7 +57,7 @@ pub struct PartitionForRequest {
     /// The partitions that have a leader. If `None`, any partition may be chosen.
     pub available: Option<Vec<i32>>,
     /// Notes about the topic, copied to the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 impl PartitionForRequest {
@@ -105,7 +106,7 @@ pub struct KeyPartitions {
     /// The partition of each record without the canary rule, or `None` for a record without a key.
     pub without_rule: Vec<Option<u32>>,
     /// Notes on whether canary traffic and other traffic share partitions.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The share of all keys that change partition when a producer with the same hash adopts the partitioner.
     pub moved: Share,
 }

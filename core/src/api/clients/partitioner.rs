@@ -12,11 +12,12 @@ use crate::{
     },
     client::{DEFAULT_BATCH_SIZE, Draw, KeyHash, PartitionSet, Partitioner, Traffic},
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::{Readers, canary_from},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_VALUES},
     placement::{CanarySpec, Exemptions, IsolationRules},
     state::rules_text,
-    value::{Field, Note, NoteCode, Object, Value},
+    value::{Field, Object, Value},
 };
 
 /// The fields that say what a producer sends to a topic.
@@ -129,7 +130,7 @@ pub(crate) fn key_from(field: &Field<'_>) -> Result<Option<Vec<u8>>, Error> {
 }
 
 /// The partitioner, and what there is to say if the rule does not cut the topic.
-pub(crate) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Option<Note>), Error> {
+pub(crate) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Option<Finding>), Error> {
     let partitions = partitions_in(object, "partitions")?;
     let (canary, exempt) = topic_canary_in(object, partitions)?;
     let traffic = object.optional_choice("traffic", &Traffic::NAMES)?;
@@ -188,14 +189,14 @@ pub(crate) fn only_canary(
 pub(crate) fn topic_canary_in(
     object: &Object<'_>,
     partitions: u32,
-) -> Result<(Option<CanarySpec>, Option<Note>), Error> {
+) -> Result<(Option<CanarySpec>, Option<Finding>), Error> {
     let topic = object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
     let Some((canary, exempt)) = canary_in(object)? else { return Ok((None, None)) };
     match topic {
         Some(topic) if exempt.contains(topic) => {
             let message =
                 "the topic is exempt from the canary rule: canary and other traffic share all partitions";
-            Ok((None, Some(Note::new(NoteCode::NoCanaryPartition, message))))
+            Ok((None, Some(Finding::note(FindingCode::NoCanaryPartition, message))))
         }
         // The name cannot matter for a single partition, and clients do not write to internal topics.
         None if partitions > 1 && exempt != Exemptions::NONE && exempt != Exemptions::INTERNAL => {

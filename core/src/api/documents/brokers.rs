@@ -9,7 +9,8 @@ use crate::{
         request::object::{requested, text_or_json},
     },
     error::Error,
-    formats::{BrokersText, Hints, Note, NoteCode, Readers, read_text},
+    findings::{Finding, FindingCode},
+    formats::{BrokersText, Hints, Readers, read_text},
     setter::setter,
     state::Part,
     value::Value,
@@ -86,6 +87,6 @@ pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> 
     read.resolve(false)?;
     let mut read = BrokersText::from(read);
     let similar = similar_labels(&read.brokers);
-    read.notes.extend(similar.iter().map(|message| Note::new(NoteCode::SimilarLabels, message)));
+    read.notes.extend(similar.iter().map(|message| Finding::note(FindingCode::SimilarLabels, message)));
     Ok(read)
 }

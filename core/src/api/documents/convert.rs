@@ -14,6 +14,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::Error,
+    findings::{Finding, FindingCode},
     formats::{
         BrokerSetEntry, Content, Document, Format, GenerateOutput, Half, Hints, Input, Proposal, SAVED_PLAN,
         names_from, read_text,
@@ -25,7 +26,7 @@ use crate::{
         BrokerList, BrokerThrottle, Configs, DiskCapacity, Group, LogDirs, Origin, Plan, PlanOrigin, Quorum,
         Settings, Snapshot, TopicFilter, TopicState, TopicWriteRates, Unknown,
     },
-    value::{Note, NoteCode, Object, Top, Value},
+    value::{Object, Top, Value},
 };
 
 const PARSE_FIELDS: &[Declared] = fields! {
@@ -218,7 +219,7 @@ impl Serialize for Parsed {
             data.add_details(&facts.snapshot);
             // The note of a tool's output already says that stopped brokers are missing.
             data.unknown.take_if(|_| {
-                self.document.notes.iter().any(|note| note.code == NoteCode::FencedBrokersMissing)
+                self.document.notes.iter().any(|note| note.code == FindingCode::FencedBrokersMissing)
             });
         }
         data.what = self.rest.what;
@@ -283,7 +284,7 @@ struct DocumentData<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     proposals: Option<&'a [Proposal]>,
     /// Notes about the input.
-    notes: &'a [Note],
+    notes: &'a [Finding],
     /// The capacities of the log directories.
     #[serde(skip_serializing_if = "Option::is_none")]
     disks: Option<&'a [DiskCapacity]>,

@@ -14,10 +14,11 @@ use crate::{
     },
     cluster::BrokerId,
     error::Error,
+    findings::Finding,
     formats::{Content, GenerateOutput, Readers, Record, facts_json},
     limits::MAX_TEXT_BYTES,
     state::{ClusterFacts, Part, Plan, Sizes, unknown_broker},
-    value::{Field, Note, Value},
+    value::{Field, Value},
 };
 
 /// The name given to the topic of a `--replica-assignment` argument, unless the cluster has exactly one topic.
@@ -48,7 +49,7 @@ pub struct MergedInput {
     /// The number of replica sizes, or `None` if the format has none.
     pub sizes: Option<usize>,
     /// Notes from parsing the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The reason why the input was rejected. The other inputs are still merged.
     pub error: Option<Error>,
 }
@@ -74,7 +75,7 @@ pub struct Merged {
     /// The number of topics whose `min.insync.replicas` is unknown.
     pub topics_without_min_isr: usize,
     /// Notes about the inputs together, such as about one that contradicts an earlier one.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 /// Reads `{inputs}` as [`ClusterModel::from_value`](crate::api::ClusterModel::from_value) does, and merges them field by field.

@@ -6,9 +6,9 @@ use serde::Serialize;
 use crate::{
     cluster::Broker,
     error::Error,
+    findings::Finding,
     formats::parse_kcat_json,
     state::{TopicState, as_brokers},
-    value::Note,
 };
 
 /// Cluster metadata from `kcat -L -J`.
@@ -24,7 +24,7 @@ pub struct Metadata {
     /// The topics, in input order, each with its partitions' leaders, replicas and ISR.
     pub topics: Vec<TopicState>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 /// Reads the output of `kcat -L -J`.

@@ -10,9 +10,10 @@ use crate::{
     },
     cluster::{Cluster, Rack},
     error::Error,
+    findings::{Finding, FindingCode},
     setter::setter,
     state::{ClusterState, Part},
-    value::{Note, NoteCode, Value},
+    value::Value,
 };
 
 pub(crate) const SIGNATURE: Signature = Signature {
@@ -38,11 +39,11 @@ impl ClusterModel<'_> {
             let count = without.count() + 1;
             let message =
                 format_args!("topics without a 22-character id have no hash: {count}, first {}", first.topic);
-            found.notes.push(Note::new(NoteCode::TopicIdUnknown, message));
+            found.notes.push(Finding::note(FindingCode::TopicIdUnknown, message));
         }
         if cluster.brokers().iter().all(|broker| broker.rack == Rack::Unknown) {
             let message = "no racks are given, so the hashes assume brokers without racks";
-            found.notes.push(Note::new(NoteCode::RacksUnknown, message));
+            found.notes.push(Finding::note(FindingCode::RacksUnknown, message));
         }
         found.summarize();
         Ok(found)

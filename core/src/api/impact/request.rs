@@ -15,7 +15,7 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, LogDirs, Part, PlacementDetails, Plan},
-    value::{Note, Value},
+    value::Value,
 };
 
 adapter! {

@@ -7,6 +7,7 @@ use crate::{
     api::request::object::missing,
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode},
+    findings::Finding,
     formats::{Readers, missing_part, nothing, refused},
     placement::{IsolationRule, IsolationRules},
     planning::ruled_cluster::RuledCluster,
@@ -15,7 +16,6 @@ use crate::{
         ClusterState, Group, Listing, LogDirs, Marks, NO_SIZES, Origin, PROBE_TOPIC, Part, PartNotes,
         Published, Scope, Settings, Sizes, Snapshot, TopicState, WriteRates, lists_unread_rule,
     },
-    value::Note,
 };
 
 /// Everything that is known about a cluster: brokers, pods, rules, topics, sizes, disks, groups, quorum and release.
@@ -72,7 +72,7 @@ pub struct ClusterModel<'a> {
     pub(crate) scope: Scope,
     pub(crate) notes: PartNotes,
     /// Notes that every result lists, such as those about a plan.
-    pub(crate) other_notes: Vec<Note>,
+    pub(crate) other_notes: Vec<Finding>,
     /// The formats that its methods accept.
     pub(crate) readers: &'static Readers,
 }
@@ -204,7 +204,7 @@ impl<'a> ClusterModel<'a> {
     pub(crate) fn of(
         cluster: Option<&RuledCluster>,
         topics: Option<&'a ClusterState>,
-        notes: &[Note],
+        notes: &[Finding],
     ) -> Self {
         let mut model = Self {
             has_brokers: cluster.is_some(),
@@ -412,7 +412,7 @@ impl<'a> ClusterModel<'a> {
     }
 
     /// Returns the notes for a result that uses these parts.
-    pub(crate) fn notes_on(&self, parts: &[Part]) -> Vec<Note> {
+    pub(crate) fn notes_on(&self, parts: &[Part]) -> Vec<Finding> {
         let mut notes = [self.notes.collect(parts), self.other_notes.clone()].concat();
         if let Some(note) = self.settings().rule_note(self.brokers(), self.scope.lists_rule_topic) {
             notes.retain(|other| other.code != note.code);

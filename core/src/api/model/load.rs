@@ -16,12 +16,13 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::{Input, Readers, refused},
     limits::MAX_NAME_BYTES,
     placement::CanarySpec,
     planning::place::checks::checked_rules,
     state::{ClusterFacts, Labels, Part, Scope, Settings, Sizes, Snapshot, as_brokers, lists_unread_rule},
-    value::{Field, Note, NoteCode, Value},
+    value::{Field, Value},
 };
 
 const INPUTS: &[Declared] = fields! {
@@ -90,7 +91,7 @@ pub struct ClusterSummary {
     /// The pods that have an isolation rule.
     pub isolated_pods: Vec<String>,
     /// Notes about the inputs.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The rules and settings, or `None` if all have their defaults.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub settings: Option<Settings>,
@@ -246,8 +247,9 @@ impl ClusterModel<'_> {
     #[must_use]
     pub fn summary(&self) -> ClusterSummary {
         let topics = self.topics().map(|state| &state.topics);
-        let similar =
-            similar_labels(self.brokers()).into_iter().map(|text| Note::new(NoteCode::SimilarLabels, text));
+        let similar = similar_labels(self.brokers())
+            .into_iter()
+            .map(|text| Finding::note(FindingCode::SimilarLabels, text));
         let mut isolated_pods: Vec<_> =
             self.cluster.rules.as_slice().iter().map(|rule| rule.pod.clone()).collect();
         isolated_pods.sort_unstable();

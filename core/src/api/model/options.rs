@@ -14,16 +14,17 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, ErrorCode},
+    findings::Finding,
     formats::names_from,
     state::{PlacementDetails, Plan},
-    value::{Field, Note, Object, Value},
+    value::{Field, Object, Value},
 };
 
 /// A request whose cluster has been read.
 pub(crate) struct Reading<'r> {
     pub(crate) object: Object<'r>,
     pub(crate) model: &'r ClusterModel<'r>,
-    pub(crate) notes: Vec<Note>,
+    pub(crate) notes: Vec<Finding>,
 }
 
 /// Arguments of a report that are read from a request.

@@ -5,8 +5,8 @@ use alloc::{borrow::Cow, collections::BTreeSet, string::ToString as _, sync::Arc
 use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
     analysis::{
-        FindingCode, Proposal, Purpose, Severity, default_min_isr, implied_goal, place_of, sizes_after,
-        topics_of,
+        Finding, FindingCode, Proposal, Purpose, Severity, default_min_isr, implied_goal, place_of,
+        sizes_after, topics_of,
     },
     api::request::{
         inputs::{details_of_input, plan_or_nothing},
@@ -22,7 +22,7 @@ use crate::{
         ClusterState, Coverage, Leader, MIN_ISR, NO_SIZES, Part, PartitionState, PlacementDetails, Plan,
         Snapshot, TopicState, Unknown, ids_where, missing,
     },
-    value::{Note, NoteCode, Top, Value},
+    value::{Top, Value},
 };
 
 /// The errors for which Kafka's controller refuses a creation.
@@ -81,8 +81,8 @@ impl ClusterModel<'_> {
                 error.code.name(),
                 error.message
             );
-            model.other_notes.retain(|note| note.code != NoteCode::ChangeRejected);
-            model.other_notes.push(Note::new(NoteCode::ChangeRejected, message));
+            model.other_notes.retain(|note| note.code != FindingCode::ChangeRejected);
+            model.other_notes.push(Finding::note(FindingCode::ChangeRejected, message));
         }
         Ok(model)
     }
@@ -156,7 +156,7 @@ impl ClusterModel<'_> {
             .map(|sizes| Arc::new(sizes_after(current, plan, placed, sizes, &mut details.disks)));
         if self.topics().is_none() {
             let unknown = Unknown::topics_beside_plan();
-            model.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, &unknown.why));
+            model.notes.of(Part::Topics).push(Finding::note(FindingCode::PartialView, &unknown.why));
             details.unknown.push(unknown);
         }
         (model.details, model.listing) = (Arc::new(details), None);
@@ -164,7 +164,7 @@ impl ClusterModel<'_> {
         if is_partial && model.coverage() != Coverage::Partial {
             let message =
                 format_args!("this cluster comes from a listing that looks filtered; {LIST_ALL_TOPICS}");
-            model.notes.of(Part::Topics).push(Note::new(NoteCode::TopicsFiltered, message));
+            model.notes.of(Part::Topics).push(Finding::note(FindingCode::TopicsFiltered, message));
         }
         model.indexed().with_rates_indexed()
     }
@@ -190,7 +190,7 @@ impl ClusterModel<'_> {
 
     fn with_choice(&self, pods: &str, rule: IsolationRule) -> Result<ClusterModel<'static>, Error> {
         let mut model = self.with_topics(self.topics().cloned().map(Cow::Owned));
-        model.other_notes.retain(|note| note.code != NoteCode::RuleReplaced);
+        model.other_notes.retain(|note| note.code != FindingCode::RuleReplaced);
         let model = model.changed(|facts| facts.replace_pods("choice", &read_labels("pods", pods)?.0))?;
         Ok(model.with_rules(IsolationRules::new(vec![rule])?))
     }

@@ -5,9 +5,10 @@ use alloc::string::String;
 use super::cluster::ClusterModel;
 use crate::{
     error::Error,
+    findings::FindingCode,
     formats::{Record, facts_json},
     state::{ClusterFacts, Fact, Origin, Part, Unknown},
-    value::{NoteCode, Top, Value},
+    value::{Top, Value},
 };
 
 impl ClusterModel<'_> {
@@ -18,15 +19,17 @@ impl ClusterModel<'_> {
         let (mut facts, notes) = (self.facts(), self.notes_on(&Part::ALL));
         let has_source = self.scope.topics != Origin::Snapshot
             || self.scope.explicit_sizes == Some(true)
-            || notes.iter().any(|note| !matches!(note.code, NoteCode::RuleReplaced | NoteCode::RuleUnknown));
+            || notes
+                .iter()
+                .any(|note| !matches!(note.code, FindingCode::RuleReplaced | FindingCode::RuleUnknown));
         // Without settings, the snapshot needs no newer version than its facts do.
         let record = match has_source && facts.snapshot.settings.if_any().is_some() {
             false => Record::Least,
             true if redact => Record::Kinds,
             true => Record::Notes,
         };
-        facts.other_notes.retain(|note| note.code != NoteCode::RuleReplaced);
-        if let Some(note) = notes.into_iter().find(|note| note.code == NoteCode::PartialView)
+        facts.other_notes.retain(|note| note.code != FindingCode::RuleReplaced);
+        if let Some(note) = notes.into_iter().find(|note| note.code == FindingCode::PartialView)
             && facts.snapshot.unknown.iter().all(|unknown| unknown.what == Fact::FencedBrokers)
         {
             facts.add_unknown([Unknown { what: Fact::HiddenTopics, why: note.message }].into());

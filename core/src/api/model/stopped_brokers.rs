@@ -7,9 +7,10 @@ use crate::{
     api::request::{broker_set::Failing, object::requested},
     cluster::{BrokerId, Cluster},
     error::Error,
+    findings::{Finding, FindingCode},
     formats::state_notes,
     state::{ClusterState, Leader, Part, PartitionState, Sizes, SizesBuilder, Snapshot, ids_where, missing},
-    value::{Note, NoteCode, Value},
+    value::Value,
 };
 
 impl ClusterModel<'_> {
@@ -65,8 +66,9 @@ impl ClusterModel<'_> {
         let Some(state) = self.topics() else { return };
         let mut current = Vec::new();
         state_notes(state, &mut current);
-        let is_on_leaders =
-            |note: &Note| matches!(note.code, NoteCode::PartitionsOffline | NoteCode::LeadersNotPreferred);
+        let is_on_leaders = |note: &Finding| {
+            matches!(note.code, FindingCode::PartitionsOffline | FindingCode::LeadersNotPreferred)
+        };
         current.retain(is_on_leaders);
         let notes = self.notes.of(Part::Topics);
         notes.retain(|note| !is_on_leaders(note));

@@ -11,7 +11,7 @@ use crate::{
         Coverage, Fact, Leader, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal,
         is_stopped_in_unknown_rack, missing,
     },
-    value::{Note, NoteCode, brief},
+    value::brief,
 };
 
 pub(super) const LIST_ALL_TOPICS: &str =
@@ -58,7 +58,7 @@ impl ClusterModel<'_> {
 
     /// Returns a note if the list of brokers lacks one that is in the ISR of an online partition. Kafka removes a stopped
     /// broker from every such ISR, so the two listings are from different times.
-    pub(crate) fn unlisted_brokers_in_sync(&self) -> Option<Note> {
+    pub(crate) fn unlisted_brokers_in_sync(&self) -> Option<Finding> {
         self.brokers().first()?;
         let known = ids_where(self.brokers(), |broker| !is_stopped_in_unknown_rack(broker));
         let mut unlisted = BTreeSet::new();
@@ -75,7 +75,7 @@ impl ClusterModel<'_> {
              count as down; read all inputs at the same time",
             named(&Vec::from_iter(unlisted))
         );
-        Some(Note::new(NoteCode::InputsConflict, message))
+        Some(Finding::note(FindingCode::InputsConflict, message))
     }
 
     /// Warns if the cluster has no controller to execute a change.
@@ -171,11 +171,11 @@ impl ClusterModel<'_> {
     }
 
     /// Returns the notes about these parts. A filtered listing is a partial view if the result needs all topics.
-    pub(crate) fn notes_needing(&self, needs: Needs, parts: &[Part]) -> Vec<Note> {
+    pub(crate) fn notes_needing(&self, needs: Needs, parts: &[Part]) -> Vec<Finding> {
         let mut notes = self.notes_on(parts);
         for note in &mut notes {
-            if needs == Needs::AllTopics && note.code == NoteCode::TopicsFiltered {
-                note.code = NoteCode::PartialView;
+            if needs == Needs::AllTopics && note.code == FindingCode::TopicsFiltered {
+                note.code = FindingCode::PartialView;
             }
         }
         let is_unstated =
@@ -185,8 +185,8 @@ impl ClusterModel<'_> {
         }
         let unlisted = self.unlisted_topics();
         if let Some(sign) = self.sign_of_filter(&unlisted) {
-            notes.push(Note::new(
-                NoteCode::PartialView,
+            notes.push(Finding::note(
+                FindingCode::PartialView,
                 format_args!("{sign}, so it looks filtered; {LIST_ALL_TOPICS}"),
             ));
         } else if !unlisted.is_empty() {
@@ -195,20 +195,20 @@ impl ClusterModel<'_> {
                  wrong, {LIST_ALL_TOPICS}",
                 listed(unlisted.iter().map(|name| brief(name)))
             );
-            notes.push(Note::new(NoteCode::ListingMayBePartial, message));
+            notes.push(Finding::note(FindingCode::ListingMayBePartial, message));
         }
         notes
     }
 
     /// Returns the notes for the check of a change, without those about facts that cannot affect it.
-    pub(crate) fn notes_on_change(&self, rows: &[Row<'_>], parts: &[Part]) -> Vec<Note> {
+    pub(crate) fn notes_on_change(&self, rows: &[Row<'_>], parts: &[Part]) -> Vec<Finding> {
         let details = &self.details;
         let lacks_only_configs =
             details.lacks(Fact::Configs) && details.has_all_topics() && !details.lacks(Fact::Brokers);
         let mut notes = self.notes_on(parts);
         notes.retain(|note| match note.code {
-            NoteCode::RuleUnknown => !self.keeps_brokers(rows),
-            NoteCode::PartialView if lacks_only_configs => {
+            FindingCode::RuleUnknown => !self.keeps_brokers(rows),
+            FindingCode::PartialView if lacks_only_configs => {
                 Topics::named_in(rows, self.topics()).values().any(|topic| topic.configs.is_none())
             }
             _ => true,

@@ -2,8 +2,8 @@
 
 use crate::{
     error::{listed, plural},
+    findings::{Finding, FindingCode},
     state::TopicConfigs,
-    value::{Note, NoteCode},
 };
 
 /// The defaults for one count.
@@ -23,7 +23,7 @@ pub(super) struct Defaults<'a> {
 
 impl Count {
     /// Returns the note that these topics have taken the default, and whose it is.
-    pub(super) fn note(self, what: &str, topics: &[&str]) -> Option<Note> {
+    pub(super) fn note(self, what: &str, topics: &[&str]) -> Option<Finding> {
         let count = self.given.or(self.cluster).filter(|_| !topics.is_empty())?;
         let whose = if self.given.is_some() { "the given default" } else { "the cluster's default" };
         let message = format_args!(
@@ -31,7 +31,7 @@ impl Count {
             plural(topics.len()),
             listed(topics)
         );
-        Some(Note::new(NoteCode::DefaultUsed, message))
+        Some(Finding::note(FindingCode::DefaultUsed, message))
     }
 }
 

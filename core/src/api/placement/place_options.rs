@@ -14,6 +14,7 @@ use crate::{
     },
     cluster::{BrokerId, BrokerOrder},
     error::{Error, ErrorCode},
+    findings::Finding,
     formats::{new_configs_from, refused},
     placement::Spread,
     planning::place::{
@@ -22,7 +23,7 @@ use crate::{
     },
     spelling::Name,
     state::DesiredTopic,
-    value::{Note, Value},
+    value::Value,
 };
 
 options! {
@@ -76,7 +77,7 @@ options! {
         pub(super) wanted: Vec<Wanted>,
         /// Whether the request has a file, which may be empty.
         pub(super) has_file: bool,
-        pub(super) file_notes: Vec<Note>,
+        pub(super) file_notes: Vec<Finding>,
     }
 }
 

@@ -21,6 +21,7 @@ use crate::{
     },
     cluster::Broker,
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::{is_cluster, refused},
     planning::place::{
         manual::ManualTopics,
@@ -29,7 +30,7 @@ use crate::{
         warning::{PlacementWarning, WarningKind},
     },
     state::{Fact, Part},
-    value::{Field, Note, NoteCode, Top, Value},
+    value::{Field, Top, Value},
 };
 
 /// A request that has been read.
@@ -133,7 +134,7 @@ impl ClusterModel<'_> {
             self.fit(typed.chain(desired).chain(options.wanted.clone()).collect(), options.defaults())?;
         request.topics = fitted.topics.iter().map(|topic| topic.request.clone()).collect();
         let mut notes = self.notes_for(options);
-        let unknown = notes.iter().filter(|note| note.code == NoteCode::RuleUnknown);
+        let unknown = notes.iter().filter(|note| note.code == FindingCode::RuleUnknown);
         let unknown =
             unknown.map(|note| PlacementWarning::new(WarningKind::RuleUnknown, note.message.clone()));
         fitted.warnings.splice(..0, unknown);
@@ -164,18 +165,20 @@ impl ClusterModel<'_> {
     }
 
     /// Returns the notes about the inputs that bear on a placement.
-    fn notes_for(&self, options: &PlaceOptions) -> Vec<Note> {
+    fn notes_for(&self, options: &PlaceOptions) -> Vec<Finding> {
         let uses_topics = options.balance || options.is_desired_state();
         let mut notes = self.notes_needing(
             if uses_topics { Needs::AllTopics } else { Needs::ChosenTopics },
             if uses_topics { &[Part::Topics, Part::LogDirs] } else { &[] },
         );
         notes.retain(|note| match note.code {
-            NoteCode::ChangeRejected
-            | NoteCode::InputsConflict
-            | NoteCode::RuleReplaced
-            | NoteCode::RuleUnknown => true,
-            NoteCode::PartialView | NoteCode::BrokerErrors | NoteCode::PartitionsMissing => uses_topics,
+            FindingCode::ChangeRejected
+            | FindingCode::InputsConflict
+            | FindingCode::RuleReplaced
+            | FindingCode::RuleUnknown => true,
+            FindingCode::PartialView | FindingCode::BrokerErrors | FindingCode::PartitionsMissing => {
+                uses_topics
+            }
             _ => false,
         });
         notes.extend_from_slice(&options.file_notes);
@@ -188,7 +191,7 @@ impl ClusterModel<'_> {
             let message = format_args!(
                 "the cluster's topics are unknown, so {result}; use a snapshot or a live cluster"
             );
-            notes.push(Note::new(NoteCode::PartialView, message));
+            notes.push(Finding::note(FindingCode::PartialView, message));
         }
         notes
     }

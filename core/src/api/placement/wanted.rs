@@ -13,6 +13,7 @@ use crate::{
         request::place::{TOPIC_FIELDS, factor_in, partitions_in},
     },
     error::{Error, ErrorCode, listed, plural},
+    findings::Finding,
     formats::{TopicFiles, expected_bytes_in, new_configs_from, refused},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     placement::Assignment,
@@ -26,7 +27,7 @@ use crate::{
         Coverage, DesiredTopic, ManualCounts, TopicConfigs, TopicState, add_default_configs,
         manual_assignment,
     },
-    value::{Field, Note, Object, Value, quoted},
+    value::{Field, Object, Value, quoted},
 };
 
 /// A topic of a call.
@@ -67,7 +68,7 @@ impl From<TopicRequest> for NewTopic {
 pub(super) struct Fitted {
     pub(super) topics: Vec<NewTopic>,
     pub(super) comparison: Comparison,
-    pub(super) notes: Vec<Note>,
+    pub(super) notes: Vec<Finding>,
     pub(super) warnings: Vec<PlacementWarning>,
 }
 
@@ -83,7 +84,7 @@ impl ClusterModel<'_> {
         &self,
         field: &Field<'_>,
         defaults: Defaults<'_>,
-        notes: &mut Vec<Note>,
+        notes: &mut Vec<Finding>,
     ) -> Result<Vec<Wanted>, Error> {
         let items: Vec<Field<'_>> = if TopicFiles::is_file(field.value()) {
             [*field].into()

@@ -13,10 +13,11 @@ use crate::{
     },
     cluster::Broker,
     error::{Error, count_of, listed},
+    findings::{Finding, FindingCode},
     formats::{Half, Readers},
     setter::setter,
     state::{Part, Settings, TopicId, rules_text},
-    value::{Note, NoteCode, Value},
+    value::Value,
 };
 
 const FIELDS: &[Declared] = fields! {
@@ -64,7 +65,7 @@ pub struct DiffRequest {
     /// The Kafka release that runs the plan. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
     /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 impl DiffRequest {
@@ -134,10 +135,10 @@ impl ClusterModel<'_> {
     }
 }
 
-fn rules_note(before: &Settings, after: &Settings) -> Option<Note> {
+fn rules_note(before: &Settings, after: &Settings) -> Option<Finding> {
     let (old, new) = (rules_text(&before.rules), rules_text(&after.rules));
     (before.rules != after.rules).then(|| {
-        Note::new(NoteCode::RulesDiffer, format!("the first cluster has {old}, and the second {new}"))
+        Finding::note(FindingCode::RulesDiffer, format!("the first cluster has {old}, and the second {new}"))
     })
 }
 
@@ -156,7 +157,7 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
     diff.notes.clone_from(notes);
     if !recreated.is_empty() {
         let message = format!("deleted and re-created with a new topic id: {}", listed(&recreated));
-        diff.notes.push(Note::new(NoteCode::TopicRecreated, message));
+        diff.notes.push(Finding::note(FindingCode::TopicRecreated, message));
     }
     if let (StateOrPlan::State(current), false) = (before, brokers.is_empty()) {
         diff.findings = unfinishable(current, &after.rows(), brokers, *kafka_version)
@@ -170,7 +171,7 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
             "log directories are not compared for {}: only the second assignment has them",
             count_of("replica", unknown)
         );
-        diff.notes.push(Note::new(NoteCode::DirectoriesUnknown, message));
+        diff.notes.push(Finding::note(FindingCode::DirectoriesUnknown, message));
     }
     diff.summarize(matches!(before, StateOrPlan::State(_)) && !brokers.is_empty());
     Ok(diff)

@@ -6,9 +6,9 @@ use serde::Serialize;
 use crate::{
     analysis::{
         BrokerChange, BrokerDisk, BrokerLoad, COMFORTABLE_PERCENT, Cause, Consent, Counts, Description, Diff,
-        DiskLimits, DiskUse, DoubtfulBroker, Finding, InputFindings, KafkaVersion, Known, NotChecked,
-        Overview, OverviewLine, PlanEffect, Problems, Proposal, Purpose, Review, Topics, Verdict, located,
-        other_rule, plan_totals,
+        DiskLimits, DiskUse, DoubtfulBroker, Finding, FindingCode, InputFindings, KafkaVersion, Known,
+        NotChecked, Overview, OverviewLine, PlanEffect, Problems, Proposal, Purpose, Review, Topics, Verdict,
+        located, other_rule, plan_totals,
     },
     api::{
         model::{
@@ -22,7 +22,7 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, Fact, LogDirs, NO_SIZES, Part, PlacementDetails, Plan, Row, Scope, Snapshot},
-    value::{Note, NoteCode, Value},
+    value::Value,
 };
 
 options! {
@@ -57,7 +57,7 @@ impl Options for Detailed {
         let (details, is_empty) = details_of_input(&reading.object.required("plan", "a plan")?)?;
         let plan = if is_empty { Plan::default() } else { Plan::read(reading)? };
         // The check is about this cluster's topics, and not about those that the placer saw.
-        reading.notes.retain(|note| !details.is_creation || note.code != NoteCode::PartialView);
+        reading.notes.retain(|note| !details.is_creation || note.code != FindingCode::PartialView);
         Ok(Self(plan, details))
     }
 }
@@ -93,7 +93,7 @@ pub(crate) fn read<'a>(
     if request.at("plan").is_some_and(has_text_before_json) {
         let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
                        kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
-        model.other_notes.push(Note::new(NoteCode::PlanNotJson, message));
+        model.other_notes.push(Finding::note(FindingCode::PlanNotJson, message));
     }
     Ok((model, (plan, options)))
 }
@@ -211,7 +211,7 @@ impl ClusterModel<'_> {
             (_, Purpose::Plan | Purpose::Validate) if !change.rows.is_empty() => self.rule_conflict(),
             _ => None,
         };
-        notes.retain(|note| overruled.is_none() || note.code != NoteCode::RuleUnknown);
+        notes.retain(|note| overruled.is_none() || note.code != FindingCode::RuleUnknown);
         // Batches need the topics, so their caller has asked for those checks.
         let has_implied_topics =
             self.scope.has_implied_topics && !matches!(change.disks, DiskUse::AfterBatches(_));
@@ -317,7 +317,7 @@ pub struct Validation {
     /// The checks that were skipped.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the inputs.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
     /// The load on each broker that has replicas, before and after the plan. Empty without the current assignment.
@@ -358,13 +358,13 @@ fn has_text_before_json(plan: &Value) -> bool {
         }
         parsed => {
             parsed.text_at("format") == Some(Format::Reassignment.name())
-                && !notes_of_result(parsed, &[NoteCode::LinesSkipped]).is_empty()
+                && !notes_of_result(parsed, &[FindingCode::LinesSkipped]).is_empty()
         }
     }
 }
 
 /// Returns the note about topics in which a placement names partitions that exist.
-pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Option<Note> {
+pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Option<Finding> {
     let topics = Vec::from_iter(topics);
     let message = format_args!(
         "topic{} {}: already in the cluster, so creation fails, and executing this placement as a plan moves existing \
@@ -372,5 +372,5 @@ pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Opti
         plural(topics.len()),
         listed(&topics)
     );
-    (!topics.is_empty()).then(|| Note::new(NoteCode::TopicExists, message))
+    (!topics.is_empty()).then(|| Finding::note(FindingCode::TopicExists, message))
 }

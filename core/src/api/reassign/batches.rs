@@ -23,7 +23,7 @@ use crate::{
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
     state::{ClusterState, LogDirs, NO_SIZES, PlacementDetails, Plan, PlanGoal, PlanOrigin},
-    value::{Decimal, Note, Value},
+    value::{Decimal, Value},
 };
 
 options! {
@@ -236,7 +236,7 @@ pub struct Batches {
     /// The checks that were skipped.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the inputs.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
     /// The batches in words: their number, size and time.

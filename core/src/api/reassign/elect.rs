@@ -13,7 +13,7 @@ use crate::{
     reassign::{Election, election, leave_out_harmful},
     setter::setter,
     state::{ClusterState, NO_SIZES, Part, Plan},
-    value::{Note, Value},
+    value::Value,
 };
 
 pub(crate) const SIGNATURE: Signature = Signature {

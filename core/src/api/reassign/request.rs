@@ -15,7 +15,7 @@ use crate::{
     reassign::{Goal, Limits, Reassigned},
     setter::setter,
     state::{ClusterState, LogDirs, Quorum},
-    value::{Note, Value},
+    value::Value,
 };
 
 adapter! {

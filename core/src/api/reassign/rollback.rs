@@ -10,7 +10,7 @@ use crate::{
     error::{Error, ErrorCode},
     reassign::{self, Rollback},
     state::{ClusterState, Marks, Part, PlacementDetails, Plan, PlanOrigin},
-    value::{Note, Value},
+    value::Value,
 };
 
 pub(crate) const SIGNATURE: Signature = Signature {

@@ -6,9 +6,9 @@ use crate::{
     analysis::{DiskLimits, KafkaVersion},
     api::model::cluster::ClusterModel,
     cluster::Cluster,
+    findings::Finding,
     planning::ruled_cluster::RuledCluster,
     state::{ClusterState, Group, LogDirs, Quorum},
-    value::Note,
 };
 
 /// The facts that a request lends to a model.
@@ -20,7 +20,7 @@ pub(crate) struct Facts<'a> {
     pub(crate) current: Option<&'a ClusterState>,
     pub(crate) min_isr: Option<&'a u32>,
     pub(crate) kafka_version: Option<&'a KafkaVersion>,
-    pub(crate) notes: Option<&'a Vec<Note>>,
+    pub(crate) notes: Option<&'a Vec<Finding>>,
     pub(crate) disks: Option<&'a DiskLimits>,
     pub(crate) log_dirs: Option<&'a LogDirs>,
     pub(crate) groups: Option<&'a Vec<Group>>,
@@ -94,7 +94,7 @@ facts! {
     kafka_version: KafkaVersion = KafkaVersion::NEWEST,
         take |model| model.kafka_version(), put kafka_version;
     /// Notes from parsing the inputs, copied to the result.
-    notes: Vec<Note> = Vec::new(),
+    notes: Vec<crate::findings::Finding> = Vec::new(),
         take |model, parts| model.notes_on(parts), put notes;
     /// The disk capacities, and the limit on their use.
     disks: DiskLimits = DiskLimits::new(Vec::new()),

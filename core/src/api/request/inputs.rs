@@ -11,8 +11,9 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     execute::{RuleLog, SavedPlan},
+    findings::Finding,
     formats::{
-        Half, Hints, Note, Readers, SAVED_PLAN, goal_from, origin_from, own_json, parse_broker_list,
+        Half, Hints, Readers, SAVED_PLAN, goal_from, origin_from, own_json, parse_broker_list,
         parse_topics_to_move, part_of_result, placement_details_from, plan_from, read_input, reject_empty,
         topic_name, topics_to_move_from,
     },
@@ -79,7 +80,7 @@ fn take_topics(facts: &mut ClusterFacts<'_>) -> ClusterState {
 pub(crate) fn plan_from_input(
     field: &Field<'_>,
     half: Option<Half>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Plan, Error> {
     read_plan(field, half, notes, Readers::ALL)
 }
@@ -87,7 +88,7 @@ pub(crate) fn plan_from_input(
 fn read_plan(
     field: &Field<'_>,
     half: Option<Half>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
     readers: &Readers,
 ) -> Result<Plan, Error> {
     let (read, facts) = assignment_from(field, half, readers)?;
@@ -132,7 +133,7 @@ pub(crate) fn assignment_from(
 pub(crate) fn plan_or_nothing(
     field: &Field<'_>,
     half: Option<Half>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
     readers: &Readers,
 ) -> Result<Plan, Error> {
     check_not_withheld(field)?;
@@ -187,7 +188,7 @@ pub(crate) fn rollback_of_result(field: &Field<'_>) -> Result<Plan, Error> {
 }
 
 /// Reads topic names: a list, or a topics-to-move file.
-pub(crate) fn topics_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<String>, Error> {
+pub(crate) fn topics_from_input(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<Vec<String>, Error> {
     if let Value::Text(text) = field.value() {
         return parse_topics_to_move(&field.path(), text, notes);
     }

@@ -12,11 +12,12 @@ use crate::{
         request::{declared::Signature, object::missing, parts},
     },
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::missing_part,
     setter::setter,
     spelling::Name,
     state::{ClusterState, Coverage, Disks, Origin, Part, Sizes, is_internal},
-    value::{Field, Note, NoteCode, Value, quoted},
+    value::{Field, Value, quoted},
 };
 
 const HIDDEN_TOPICS: &str = "a topic that a filter or a permission hides from the listing can look like a stray; check before you delete its logs";
@@ -80,12 +81,12 @@ impl ClusterModel<'_> {
         let looks_whole = request.current.topics.iter().any(|topic| is_internal(&topic.name));
         let is_unlisted = |name: &str| !name.starts_with("__") && self.topic(name).is_none();
         if is_assumed && looks_whole && logged.any(|(name, _)| is_unlisted(name)) {
-            request.notes.push(Note::new(NoteCode::ListingMayBePartial, HIDDEN_TOPICS));
+            request.notes.push(Finding::note(FindingCode::ListingMayBePartial, HIDDEN_TOPICS));
         }
         request.disks = match (&self.listing, self.read_sizes()) {
             (Some(listing), _) => listing.disks.clone(),
             (None, Some(sizes)) => {
-                request.notes.push(Note::new(NoteCode::RenamedLogsNotShown, RENAMED_LOGS_NOT_SHOWN));
+                request.notes.push(Finding::note(FindingCode::RenamedLogsNotShown, RENAMED_LOGS_NOT_SHOWN));
                 sizes.to_log_dirs().into()
             }
             (None, None) if self.sizes().is_some() => {
@@ -127,7 +128,7 @@ pub struct FindStraysRequest {
     /// Whether to accept a cluster without topics.
     pub allow_empty_metadata: bool,
     /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 impl FindStraysRequest {

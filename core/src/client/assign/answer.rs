@@ -11,7 +11,7 @@ use super::ClientRadius;
 use crate::{
     analysis::Share,
     client::{GroupTopic, Member},
-    value::Note,
+    findings::Finding,
 };
 
 /// The assignment of a group.
@@ -27,7 +27,7 @@ pub struct Assigned {
     /// The blast radius of a faulty canary client build, for producers and consumers.
     pub radius: ClientRadius,
     /// Notes about the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 /// A member and its partitions.
@@ -57,7 +57,7 @@ pub(super) fn assigned(
     is_canary: &[bool],
     owners: &[Vec<Option<usize>>],
     radius: ClientRadius,
-    notes: Vec<Note>,
+    notes: Vec<Finding>,
 ) -> Assigned {
     let known: BTreeSet<&str> = topics.iter().map(|topic| topic.name.as_str()).collect();
     let held: Vec<BTreeSet<(&str, u32)>> = members

@@ -28,9 +28,10 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 use self::group::{Group, Owners, TopicPart, lists_of};
 use super::{CanaryMembers, GroupTopic, Member};
 use crate::{
+    findings::{Finding, FindingCode},
     placement::{CanarySpec, Exemptions},
     sorting::CollectByInsertion as _,
-    value::{Note, NoteCode, brief},
+    value::brief,
 };
 
 /// A server-side partition assignor.
@@ -144,10 +145,10 @@ pub(crate) fn assign_exempting(
                 topics.iter().zip(&subscribed).filter(|(topic, own)| **own == sides && has(topic, wanted));
             topics.map(|(topic, _)| topic.name.as_str()).collect::<Vec<_>>()
         };
-        notes.extend(about(NoteCode::NoCanaryMember, &of([true, false], true), |topics| {
+        notes.extend(about(FindingCode::NoCanaryMember, &of([true, false], true), |topics| {
             format!("no canary member reads {topics}: the other members get the canary partitions too")
         }));
-        notes.extend(about(NoteCode::OnlyCanaryMembers, &of([false, true], false), |topics| {
+        notes.extend(about(FindingCode::OnlyCanaryMembers, &of([false, true], false), |topics| {
             format!("only canary members read {topics}: they get all partitions")
         }));
     }
@@ -167,7 +168,7 @@ fn notes(
     assignor: Assignor,
     place_of: &BTreeMap<&str, usize>,
     is_read: &[bool],
-) -> Vec<Note> {
+) -> Vec<Finding> {
     let held = members.iter().flat_map(|member| member.partitions.iter().map(|(topic, _)| topic.as_str()));
     let mut missing: Vec<&str> =
         names_in(members.iter()).chain(held).filter(|name| !place_of.contains_key(name)).collect();
@@ -176,13 +177,13 @@ fn notes(
     let read = || topics.iter().zip(is_read).filter(|(_, is_read)| **is_read).map(|(topic, _)| topic);
     let without_id: Vec<&str> =
         read().filter(|topic| topic.id.is_none()).map(|topic| topic.name.as_str()).collect();
-    let unknown = about(NoteCode::TopicsMissing, &missing, |topics| {
+    let unknown = about(FindingCode::TopicsMissing, &missing, |topics| {
         format!("members subscribe to {topics}, missing from the given topics and therefore not assigned")
     });
     // Only the uniform assignor looks at more than one topic at a time.
     let has_order = assignor == Assignor::Uniform && read().nth(1).is_some();
     let without_id = if has_order { &without_id[..] } else { &[] };
-    let unordered = about(NoteCode::TopicIdUnknown, without_id, |topics| {
+    let unordered = about(FindingCode::TopicIdUnknown, without_id, |topics| {
         format!(
             "the id is unknown for {topics}: the coordinator orders topics by id, so it may assign the same \
              number of partitions to different members"
@@ -192,11 +193,11 @@ fn notes(
 }
 
 /// A note about topics, if there are any: the first is named.
-fn about(code: NoteCode, topics: &[&str], say: impl FnOnce(String) -> String) -> Option<Note> {
+fn about(code: FindingCode, topics: &[&str], say: impl FnOnce(String) -> String) -> Option<Finding> {
     let (first, rest) = topics.split_first()?;
     let named = match rest.len() {
         0 => format!("topic {}", brief(first)),
         more => format!("topic {} and {more} more", brief(first)),
     };
-    Some(Note::new(code, say(named)))
+    Some(Finding::note(code, say(named)))
 }

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     error::Error,
+    findings::{Finding, FindingCode},
     formats::{
         inventory::parse_inventory,
         parse_api_versions, parse_broker_list, parse_list_endpoints, parse_rpk_cluster_info,
@@ -16,7 +17,7 @@ use crate::{
         text::{Format, kind_of_json, kind_of_text, table::Table, unexpected},
     },
     state::{Part, unknown_broker},
-    value::{Field, Note, NoteCode, Value},
+    value::{Field, Value},
 };
 
 /// The fields of a file with brokers: ours, or what a client's `describeCluster` returned.
@@ -39,15 +40,15 @@ pub(super) fn read_listed(
     source: &str,
     text: &str,
     format: Option<Format>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Input, Error> {
     let (format, brokers) = match format {
         Some(format @ Format::ListEndpoints) => (format, parse_list_endpoints(source, text, notes)?),
         Some(format @ Format::ApiVersions) => (format, parse_api_versions(source, text, notes)?),
         Some(format @ Format::RpkClusterInfo) => (format, parse_rpk_cluster_info(source, text, notes)?),
         Some(format @ Format::BrokerList) => {
-            notes.push(Note::new(
-                NoteCode::RacksUnknown,
+            notes.push(Finding::note(
+                FindingCode::RacksUnknown,
                 "a list of ids shows no racks, so racks are unknown",
             ));
             let ids: Vec<&str> =

@@ -11,6 +11,7 @@ use super::{
 use crate::{
     cluster::BrokerId,
     error::Error,
+    findings::{Finding, FindingCode},
     formats::{
         GenerateOutput,
         consoles::{Response, add_page_of},
@@ -26,7 +27,7 @@ use crate::{
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TOPICS},
     state::{BROKER_RACK, ClusterFacts, Origin, Page, Part, Rank, Scope, Sizes},
-    value::{Field, Note, NoteCode, Object, Value},
+    value::{Field, Object, Value},
 };
 
 /// What plain data describes.
@@ -203,7 +204,7 @@ fn add_part(
     field: &Field<'_>,
     part: Part,
     facts: &mut ClusterFacts<'static>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Format, Error> {
     Ok(match part {
         Part::Brokers => {
@@ -276,8 +277,12 @@ fn cluster_id_in(value: &Value) -> Option<String> {
 }
 
 /// The notes of a result that say what its source could not show. They still hold if its topics were filtered.
-const LASTING_NOTES: [NoteCode; 4] =
-    [NoteCode::RacksUnknown, NoteCode::FencedBrokersMissing, NoteCode::NotRead, NoteCode::TopicsFiltered];
+const LASTING_NOTES: [FindingCode; 4] = [
+    FindingCode::RacksUnknown,
+    FindingCode::FencedBrokersMissing,
+    FindingCode::NotRead,
+    FindingCode::TopicsFiltered,
+];
 
 /// Reads every part that an object has.
 fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, Error> {
@@ -304,8 +309,8 @@ fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, E
         };
         match read {
             Err(error) if hints.part.is_some_and(|wanted| wanted != part) => {
-                notes.push(Note::new(
-                    NoteCode::FieldsIgnored,
+                notes.push(Finding::note(
+                    FindingCode::FieldsIgnored,
                     format_args!("ignored the {}: {error}", part.name()),
                 ));
             }
@@ -323,7 +328,7 @@ fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, E
     if let Some(settings) = object.get("settings")? {
         facts.snapshot.settings = settings_from(&settings)?;
     }
-    facts.other_notes = notes_of_result(value, &[NoteCode::RuleUnknown]);
+    facts.other_notes = notes_of_result(value, &[FindingCode::RuleUnknown]);
     let format = if facts.has(Part::Topics) { Format::State } else { Format::Brokers };
     let mut input = Input::of_facts(format, facts);
     if shape == Shape::Parsed {

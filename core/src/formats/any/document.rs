@@ -12,12 +12,12 @@ use super::{
 use crate::{
     cluster::Broker,
     error::Error,
+    findings::Finding,
     formats::{
         Half,
         text::{Format, SERVER_PROPERTIES},
     },
     state::{ClusterFacts, Part, Settings, as_brokers},
-    value::Note,
 };
 
 /// A parsed input.
@@ -28,7 +28,7 @@ pub struct Document {
     /// The content.
     pub content: Content,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
 }
 
 impl Document {
@@ -103,7 +103,7 @@ pub struct BrokersText {
     #[cfg_attr(feature = "schema", schemars(with = "crate::state::BrokerList<'static>"))]
     pub brokers: Vec<Broker>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The rules and settings of a snapshot or of `server.properties`. They apply where this result is given as brokers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub settings: Option<Settings>,

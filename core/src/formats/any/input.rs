@@ -6,13 +6,14 @@ use core::mem::take;
 use super::{content::Content, name_map::labels_of, snapshot::missing_part};
 use crate::{
     error::{Error, ErrorCode, refused},
+    findings::{Finding, FindingCode},
     formats::{
         GenerateOutput, Half,
         text::{Format, unexpected},
     },
     limits::MAX_TOPICS,
     state::{ClusterFacts, ClusterState, Part, Plan, Snapshot, lists_unread_rule, unknown_broker},
-    value::{Note, NoteCode, Top, Value},
+    value::{Top, Value},
 };
 
 /// What errors expect for brokers.
@@ -82,16 +83,16 @@ impl Input {
     }
 
     /// Adds the notes of a parser to the parts that they concern, and records what they say about the source.
-    pub(super) fn with_notes(mut self, notes: Vec<Note>, hints: Hints) -> Self {
+    pub(super) fn with_notes(mut self, notes: Vec<Finding>, hints: Hints) -> Self {
         let facts = &mut self.facts;
         let main = [Part::Topics, Part::Brokers, Part::LogDirs].into_iter().find(|part| facts.has(*part));
         for note in notes {
-            if note.code == NoteCode::FencedBrokersMissing {
+            if note.code == FindingCode::FencedBrokersMissing {
                 facts.lists_live_brokers(&note.message);
             }
             let part = match note.code {
-                NoteCode::FencedBrokersMissing | NoteCode::RacksUnknown => Part::Brokers,
-                NoteCode::TopicsFiltered => Part::Topics,
+                FindingCode::FencedBrokersMissing | FindingCode::RacksUnknown => Part::Brokers,
+                FindingCode::TopicsFiltered => Part::Topics,
                 _ => hints.part.or(main).unwrap_or(Part::Topics),
             };
             facts.notes.of(part).push(note);
@@ -185,5 +186,5 @@ impl Input {
 /// Records whether the facts list the rule topic. The note of an earlier result is replaced by a current one later.
 pub(super) fn find_rule_topic(facts: &mut ClusterFacts<'_>) {
     facts.scope.lists_rule_topic |= lists_unread_rule(facts.topics.as_deref(), &facts.other_notes);
-    facts.other_notes.retain(|note| note.code != NoteCode::RuleUnknown);
+    facts.other_notes.retain(|note| note.code != FindingCode::RuleUnknown);
 }

@@ -12,12 +12,13 @@ use super::{
 };
 use crate::{
     error::Error,
+    findings::Finding,
     formats::{
         text::{kind_of_text, needs_full_entry},
         topic_files::TopicFiles,
     },
     state::{ClusterFacts, DesiredTopic, Labels},
-    value::{Field, Note},
+    value::Field,
 };
 
 /// Reads a text, which the first argument names in errors.
@@ -31,7 +32,7 @@ pub(crate) struct Readers {
     pub(crate) quorum: Reader<ClusterFacts<'static>>,
     pub(crate) topics_file: fn(&mut TopicFiles, &Field<'_>) -> Result<Vec<DesiredTopic>, Error>,
     /// Checks the topics files together, after the last has been read.
-    pub(crate) finish_files: fn(&TopicFiles) -> Result<Vec<Note>, Error>,
+    pub(crate) finish_files: fn(&TopicFiles) -> Result<Vec<Finding>, Error>,
 }
 
 impl Readers {

@@ -5,10 +5,11 @@ use alloc::vec::Vec;
 use crate::{
     cluster::Broker,
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::records::{brokers_from, plan_from, state_from},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     state::ClusterState,
-    value::{Field, Note, NoteCode, Value},
+    value::{Field, Value},
 };
 
 /// The fields that identify a result of another call.
@@ -36,11 +37,11 @@ pub(crate) fn part_of_result<'f>(
 }
 
 /// Returns the notes of a result that have one of these codes.
-pub(crate) fn notes_of_result(result: &Value, codes: &[NoteCode]) -> Vec<Note> {
+pub(crate) fn notes_of_result(result: &Value, codes: &[FindingCode]) -> Vec<Finding> {
     let Some(Value::List(notes)) = result.at("notes") else { return Vec::new() };
     let read = |note: &Value| {
         let code = codes.iter().find(|code| note.text_at("code") == Some(code.name()))?;
-        Some(Note::new(*code, note.text_at("message")?))
+        Some(Finding::note(*code, note.text_at("message")?))
     };
     notes.iter().filter_map(read).collect()
 }
@@ -61,9 +62,9 @@ pub(crate) fn brokers_from_data(field: &Field<'_>) -> Result<Vec<Broker>, Error>
 }
 
 /// Reads the current topics, or a plan that stands for them.
-pub(crate) fn topics_from_data(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+pub(crate) fn topics_from_data(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<ClusterState, Error> {
     reject_empty(field, "topics or a plan")?;
-    notes.extend(notes_of_result(field.value(), &[NoteCode::PartialView]));
+    notes.extend(notes_of_result(field.value(), &[FindingCode::PartialView]));
     let part = part_of_result(field, "an assignment", &["topics", "current", "plan"])?;
     let state = match part.value().at("partitions").filter(|rows| !rows.is_null()) {
         Some(_) => ClusterState::from_plan(&plan_from(&part, notes)?),

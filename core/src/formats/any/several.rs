@@ -8,9 +8,9 @@ use alloc::vec::Vec;
 use super::input::{Hints, Input};
 use crate::{
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::text::{Format, Joined, Output, refused},
     state::{ClusterFacts, Part, Rank},
-    value::{Note, NoteCode},
 };
 
 /// Reads each output with `read`, merges them, and notes which they are.
@@ -42,8 +42,10 @@ pub(super) fn read_several(
     }
     facts.drop_outdated_notes();
     let tools: Vec<&str> = outputs.iter().map(|output| output.format.what()).collect();
-    let note =
-        Note::new(NoteCode::SeveralOutputs, format_args!("the input contains {}", Joined(&tools, ", then ")));
+    let note = Finding::note(
+        FindingCode::SeveralOutputs,
+        format_args!("the input contains {}", Joined(&tools, ", then ")),
+    );
     Ok(Input::whole(Format::Snapshot, Format::Snapshot.what(), facts).with_notes([note].into(), hints))
 }
 

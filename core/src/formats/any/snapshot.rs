@@ -26,6 +26,7 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode, listed},
+    findings::{Finding, FindingCode},
     formats::{
         records::{
             brokers_from, disks_from, groups_from, quorum_from, settings_from, throttles_from,
@@ -35,7 +36,7 @@ use crate::{
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
     state::{ClusterFacts, Fact, Part, PartNotes, Scope, Snapshot, Unknown, add_stopped_brokers},
-    value::{Field, Note, NoteCode, opens_json},
+    value::{Field, opens_json},
 };
 
 /// Returns whether a text is a snapshot and nothing else.
@@ -98,14 +99,14 @@ fn note_gaps(snapshot: &Snapshot, notes: &mut PartNotes) {
         if snapshot.lacks(Fact::FencedBrokers) {
             let message =
                 "a stopped broker is known only from the replicas that it holds, and its rack is unknown";
-            notes.of(Part::Brokers).push(Note::new(NoteCode::FencedBrokersMissing, message));
+            notes.of(Part::Brokers).push(Finding::note(FindingCode::FencedBrokersMissing, message));
         }
     }
     if let Some(state) = &snapshot.topics {
         let notes = notes.of(Part::Topics);
         state_notes(state, notes);
         note_unread(snapshot, Part::Topics, notes);
-        notes.extend(partial_view(snapshot).map(|why| Note::new(NoteCode::PartialView, why)));
+        notes.extend(partial_view(snapshot).map(|why| Finding::note(FindingCode::PartialView, why)));
     }
     for part in [Part::LogDirs, Part::Groups] {
         note_unread(snapshot, part, notes.of(part));
@@ -121,13 +122,15 @@ pub(crate) fn missing_part(source: &str, snapshot: &Snapshot, part: Part) -> Err
 }
 
 /// Adds a note for each fact of a part that could not be read.
-fn note_unread(snapshot: &Snapshot, part: Part, notes: &mut Vec<Note>) {
+fn note_unread(snapshot: &Snapshot, part: Part, notes: &mut Vec<Finding>) {
     for (_, what) in Fact::ALL.into_iter().filter(|(_, what)| what.part() == part && snapshot.lacks(*what)) {
         let reasons =
             snapshot.unknown.iter().filter(|unknown| unknown.what == what).map(|unknown| &unknown.why);
         let (what, reasons) = (what.what(), listed(reasons));
-        notes
-            .push(Note::new(NoteCode::NotRead, format_args!("not read from the cluster: {what}: {reasons}")));
+        notes.push(Finding::note(
+            FindingCode::NotRead,
+            format_args!("not read from the cluster: {what}: {reasons}"),
+        ));
     }
 }
 

@@ -5,6 +5,7 @@ use core::fmt;
 
 use crate::{
     error::{Error, ErrorCode},
+    findings::Finding,
     formats::{
         log_dirs::sizes_from,
         records::{Compact, capacities_from, state_from},
@@ -12,7 +13,7 @@ use crate::{
     },
     limits::{MAX_JSON_BYTES, MAX_TEXT_BYTES},
     state::{ClusterState, DiskCapacity, Sizes},
-    value::{Field, Note, Top, Value, checked_text, json_parts, quoted},
+    value::{Field, Top, Value, checked_text, json_parts, quoted},
 };
 
 pub(super) const VERSION: &str = "podstripeSnapshot";
@@ -121,7 +122,7 @@ impl<'t> SnapshotParts<'t> {
     }
 
     /// Takes the topics.
-    pub(super) fn topics(&mut self, notes: &mut Vec<Note>) -> Result<Option<ClusterState>, Error> {
+    pub(super) fn topics(&mut self, notes: &mut Vec<Finding>) -> Result<Option<ClusterState>, Error> {
         match self.topics.take() {
             None => self.large_part("topics", Compact::read_topics, |field| state_from(field, notes)),
             topics => Ok(topics),
@@ -131,7 +132,7 @@ impl<'t> SnapshotParts<'t> {
     /// Takes the log directories, and the capacities that are listed with them.
     pub(super) fn sizes(
         &mut self,
-        notes: &mut Vec<Note>,
+        notes: &mut Vec<Finding>,
     ) -> Result<Option<(Sizes, Vec<DiskCapacity>)>, Error> {
         let general = |field: &Field<'_>| Ok((sizes_from(field, notes)?, capacities_from(field)?));
         match self.log_dirs.take() {

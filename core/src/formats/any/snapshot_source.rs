@@ -4,10 +4,11 @@ use alloc::vec::Vec;
 
 use crate::{
     error::Error,
+    findings::{Finding, FindingCode},
     formats::records::log_dirs_from,
     limits::{MAX_TEXT_BYTES, MAX_TOPICS},
     state::{ClusterFacts, Origin, Part, PartNotes},
-    value::{Field, Note, NoteCode, Object, Top, Value},
+    value::{Field, Object, Top, Value},
 };
 
 const ORIGINS: [(&str, Origin); 3] =
@@ -42,17 +43,17 @@ pub(super) fn add_source(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Res
     }
     facts.other_notes = notes_in(&object, "otherNotes")?;
     // A snapshot without the other notes of its parts has this one here.
-    let filter = facts.other_notes.extract_if(.., |note| note.code == NoteCode::TopicsFiltered);
+    let filter = facts.other_notes.extract_if(.., |note| note.code == FindingCode::TopicsFiltered);
     facts.notes.of(Part::Topics).extend(filter);
     Ok(())
 }
 
-fn notes_in(object: &Object<'_>, name: &'static str) -> Result<Vec<Note>, Error> {
-    let codes: Vec<_> = NoteCode::ALL.iter().map(|code| (code.name(), *code)).collect();
+fn notes_in(object: &Object<'_>, name: &'static str) -> Result<Vec<Finding>, Error> {
+    let codes: Vec<_> = FindingCode::ALL.iter().map(|code| (code.name(), *code)).collect();
     let note = |field: Field<'_>| {
         let object = field.object("a note", &["code", "message"])?;
         let code = object.required("code", "the note's code")?.choice(&codes)?;
-        Ok(Note::new(code, object.text("message", "the message", MAX_TEXT_BYTES)?))
+        Ok(Finding::note(code, object.text("message", "the message", MAX_TEXT_BYTES)?))
     };
     object.required(name, "a list of notes")?.list("notes", MAX_TOPICS)?.map(note).collect()
 }

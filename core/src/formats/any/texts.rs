@@ -16,6 +16,7 @@ use super::{
 use crate::{
     cluster::Cluster,
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::{
         SettingsFile,
         consoles::Response,
@@ -32,7 +33,7 @@ use crate::{
     },
     limits::{MAX_JSON_BYTES, MAX_TEXT_BYTES},
     state::{ClusterFacts, ClusterState, Part, Rank},
-    value::{Field, Note, NoteCode, Top, Value, checked_text, opens_json, quoted},
+    value::{Field, Top, Value, checked_text, opens_json, quoted},
 };
 
 /// Reads a text in any format. `source` names it in errors. If the hints name a part, the text must have it.
@@ -98,8 +99,8 @@ fn with_valid_brokers(source: &str, input: Input, hints: Hints) -> Result<Input,
 
 fn detect(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
     if hints.format == Some(Format::Describe) && text.trim().is_empty() {
-        let note = Note::new(
-            NoteCode::NothingListed,
+        let note = Finding::note(
+            FindingCode::NothingListed,
             "nothing is listed: no partition matches, or the tool has failed",
         );
         let input = Input::of_content(Format::Describe, Content::State(ClusterState::default()));
@@ -154,7 +155,7 @@ fn with_supplement(
     let Some(rest) = rest else { return Ok(Input::whole(Format::Snapshot, Supplement::WHAT, facts)) };
     let mut input = detect(source, &rest, hints)?;
     if input.other.is_some() && hints.part.is_none() {
-        let note = Note::new(NoteCode::LinesSkipped, format_args!("skipped {}", Supplement::WHAT));
+        let note = Finding::note(FindingCode::LinesSkipped, format_args!("skipped {}", Supplement::WHAT));
         return Ok(input.with_notes([note].into(), hints));
     }
     let mut all = input.take_facts();
@@ -183,8 +184,8 @@ fn with_outputs(source: &str, text: &str, hints: Hints) -> Result<Option<Input>,
     let listing =
         outputs.iter().filter(|it| lists_brokers(it.format)).min_by_key(|it| it.format == Format::Kcat);
     let Some(listing) = listing else { return all.map(Some) };
-    let note = Note::new(
-        NoteCode::SeveralOutputs,
+    let note = Finding::note(
+        FindingCode::SeveralOutputs,
         format_args!("only the brokers of this input were read: {error}"),
     );
     Ok(Some(detect(source, &listing.text_in(text), hints)?.with_notes([note].into(), hints)))
@@ -196,7 +197,7 @@ fn read_format(
     text: &str,
     format: Option<Format>,
     hints: Hints,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Input, Error> {
     let text = &*json_alone(source, text, format, notes)?;
     // The response may have been between other lines.
@@ -285,7 +286,7 @@ fn content_of(
     text: &str,
     format: Format,
     hints: Hints,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Content, Error> {
     let cluster = |(brokers, state)| Content::Cluster(brokers, state);
     Ok(match format {
@@ -348,8 +349,13 @@ fn syntax_error(source: &str, text: &str) -> Option<Error> {
 }
 
 /// Reads a file of JSON.
-fn json_content(source: &str, text: &str, format: Format, notes: &mut Vec<Note>) -> Result<Content, Error> {
-    type Read = fn(&Field<'_>, &mut Vec<Note>) -> Result<Content, Error>;
+fn json_content(
+    source: &str,
+    text: &str,
+    format: Format,
+    notes: &mut Vec<Finding>,
+) -> Result<Content, Error> {
+    type Read = fn(&Field<'_>, &mut Vec<Finding>) -> Result<Content, Error>;
     let (wanted, read): (&Wanted<'_>, Read) = match format {
         Format::TopicsToMove => (&topics_to_move::WANTED, |field, notes| {
             topics_to_move::topics_to_move_from(field, notes).map(Content::Topics)

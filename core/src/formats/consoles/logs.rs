@@ -5,10 +5,11 @@ use alloc::{string::String, vec::Vec};
 use super::{path::walk, table::Logs};
 use crate::{
     error::{Error, count_of},
+    findings::{Finding, FindingCode},
     formats::records::topic_name,
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     state::{ANY_DIR, Log, LogDirs, ReplicaSize, Sizes, current_logs},
-    value::{Field, Note, NoteCode, Value, brief},
+    value::{Field, Value, brief},
 };
 
 fn error_in<'f>(record: &Field<'f>) -> Option<&'f str> {
@@ -16,7 +17,7 @@ fn error_in<'f>(record: &Field<'f>) -> Option<&'f str> {
 }
 
 /// Reads the logs. Only a broker that has one counts as having responded.
-pub(super) fn sizes_from(records: &Field<'_>, logs: &Logs, notes: &mut Vec<Note>) -> Result<Sizes, Error> {
+pub(super) fn sizes_from(records: &Field<'_>, logs: &Logs, notes: &mut Vec<Finding>) -> Result<Sizes, Error> {
     let mut errors: Vec<String> = Vec::new();
     walk(records, logs.errors_at, &mut |record, _| {
         errors.extend(error_in(record).map(String::from));
@@ -53,7 +54,7 @@ pub(super) fn sizes_from(records: &Field<'_>, logs: &Logs, notes: &mut Vec<Note>
         let count = count_of("error", errors.len());
         let message =
             format_args!("some replica sizes are unknown, because of {count}; first: {}", brief(first));
-        notes.push(Note::new(NoteCode::BrokerErrors, message));
+        notes.push(Finding::note(FindingCode::BrokerErrors, message));
     }
     read.sort();
     read.brokers.dedup();
@@ -62,11 +63,11 @@ pub(super) fn sizes_from(records: &Field<'_>, logs: &Logs, notes: &mut Vec<Note>
 }
 
 /// Keeps the largest log of each replica. Only AKHQ marks the second log of a replica that moves between directories.
-fn without_copies(mut read: LogDirs, notes: &mut Vec<Note>) -> Sizes {
+fn without_copies(mut read: LogDirs, notes: &mut Vec<Finding>) -> Sizes {
     let sizes = Sizes::from(&read);
     let Some(twice) = sizes.duplicate() else { return sizes };
-    notes.push(Note::new(
-        NoteCode::LinesSkipped,
+    notes.push(Finding::note(
+        FindingCode::LinesSkipped,
         format_args!("{twice} is listed twice, so the larger log is used"),
     ));
     read.sizes.retain(|row| {

@@ -10,6 +10,7 @@ use super::{
 use crate::{
     cluster::Rack,
     error::{Error, ErrorCode, listed},
+    findings::{Finding, FindingCode},
     formats::{
         records::{
             BROKER_RESOURCE, TOPIC_RESOURCE, add_configs, add_resource, console_broker_from,
@@ -19,7 +20,7 @@ use crate::{
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     state::{BROKER_RACK, ClusterFacts, Configs, Fact, Page, Part, Rank, Unknown},
-    value::{Field, Note, NoteCode, Top, Value},
+    value::{Field, Top, Value},
 };
 
 impl Response {
@@ -51,7 +52,10 @@ impl Response {
         }
         let keys = Keys::of_value(field.value());
         for unused in UNUSED.iter().filter(|unused| keys.fit(unused.marks)) {
-            notes.push(Note::new(NoteCode::FieldsIgnored, format_args!("{}{}", unused.what, unused.request)));
+            notes.push(Finding::note(
+                FindingCode::FieldsIgnored,
+                format_args!("{}{}", unused.what, unused.request),
+            ));
         }
         match [Part::Topics, Part::Brokers, Part::LogDirs].into_iter().find(|part| facts.has(*part)) {
             Some(part) => facts.notes.of(part).append(&mut notes),
@@ -64,7 +68,7 @@ impl Response {
 struct Reader {
     facts: ClusterFacts<'static>,
     configs: Configs,
-    notes: Vec<Note>,
+    notes: Vec<Finding>,
 }
 
 impl Reader {
@@ -110,11 +114,11 @@ impl Reader {
         if !without_configs.is_empty() {
             let owners = listed(&without_configs);
             let message = format_args!("the console could not read the configs of {owners}");
-            self.notes.push(Note::new(NoteCode::NotRead, message));
+            self.notes.push(Finding::note(FindingCode::NotRead, message));
         }
         if brokers.iter().any(|broker| broker.rack == Rack::Unknown) {
             let message = "the console shows no rack for some brokers; add their configs, or a rack map";
-            self.notes.push(Note::new(NoteCode::RacksUnknown, message));
+            self.notes.push(Finding::note(FindingCode::RacksUnknown, message));
         }
         self.facts.snapshot.brokers = Some(brokers);
         (self.facts.scope.hides_fenced, self.facts.scope.hides_cordoned) = (true, true);
@@ -212,6 +216,6 @@ pub(crate) fn add_page_of(page: &Value, facts: &mut ClusterFacts<'_>) {
     };
     if ["before", "after"].iter().any(|name| page.text_at(name).is_some_and(shows_filter)) {
         let message = "the topics were listed with a filter; fetch /topic?show=ALL without a search";
-        facts.notes.of(Part::Topics).push(Note::new(NoteCode::TopicsFiltered, message));
+        facts.notes.of(Part::Topics).push(Finding::note(FindingCode::TopicsFiltered, message));
     }
 }

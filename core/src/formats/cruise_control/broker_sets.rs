@@ -11,9 +11,10 @@ use serde::Serialize;
 use crate::{
     cluster::BrokerId,
     error::Error,
+    findings::Finding,
     formats::text::{Joined, Wanted, invalid, read_as},
     limits::{MAX_BROKERS, MAX_JSON_BYTES, MAX_NAME_BYTES},
-    value::{Field, Note, json_text},
+    value::{Field, json_text},
 };
 
 /// A Cruise Control broker set.
@@ -41,7 +42,7 @@ pub struct BrokerSetEntry {
 pub fn parse_broker_sets(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Vec<BrokerSetEntry>, Error> {
     read_as(source, text, &WANTED, notes, |field, _| broker_sets_from(field))
 }

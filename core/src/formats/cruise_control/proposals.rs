@@ -16,6 +16,7 @@ use serde::{Serialize, Serializer};
 use crate::{
     cluster::BrokerId,
     error::Error,
+    findings::Finding,
     formats::{
         records::{
             Ignored, broker_ids_from, leader_from, partition_twice, some_broker_ids, topic_name,
@@ -25,7 +26,7 @@ use crate::{
     },
     limits::MAX_PARTITIONS,
     state::{Plan, partition_repeated},
-    value::{Field, Note, Value},
+    value::{Field, Value},
 };
 
 /// A Cruise Control proposal for one partition.
@@ -75,14 +76,14 @@ crate::schema::schema_as!(Proposal => ProposalData<'static>);
 /// # Errors
 /// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format; `INVALID_REQUEST` for an invalid
 /// field, and for a partition that is listed twice.
-pub fn parse_proposals(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Proposal>, Error> {
+pub fn parse_proposals(source: &str, text: &str, notes: &mut Vec<Finding>) -> Result<Vec<Proposal>, Error> {
     read_as(source, text, &WANTED, notes, proposals_from)
 }
 
 pub(crate) const WANTED: Wanted<'_> =
     Wanted { key: "proposals", name: "Cruise Control's proposals", known_lines: &[] };
 
-pub(crate) fn proposals_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<Proposal>, Error> {
+pub(crate) fn proposals_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<Vec<Proposal>, Error> {
     let list = field.open_object("an object {proposals}")?.required("proposals", "a list of proposals")?;
     let mut ignored = Ignored::default();
     let mut proposals = Vec::new();

@@ -13,6 +13,7 @@ use alloc::vec::Vec;
 
 use crate::{
     error::Error,
+    findings::{Finding, FindingCode},
     formats::{
         records::{Ignored, broker_ids_from, leader_from, partition_twice, some_broker_ids, topic_name},
         text::{Wanted, read_as, state_notes},
@@ -20,7 +21,7 @@ use crate::{
     limits::MAX_PARTITIONS,
     sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, TopicState},
-    value::{Field, Note, NoteCode},
+    value::Field,
 };
 
 /// Reads the partitions, sorted by topic name and partition id.
@@ -31,7 +32,7 @@ use crate::{
 pub fn parse_cruise_control_state(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<ClusterState, Error> {
     read_as(source, text, &WANTED, notes, state_from)
 }
@@ -39,7 +40,7 @@ pub fn parse_cruise_control_state(
 pub(crate) const WANTED: Wanted<'_> =
     Wanted { key: "KafkaPartitionState", name: "Cruise Control's cluster state", known_lines: &[] };
 
-pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<ClusterState, Error> {
     let root = field.open_object("an object {KafkaPartitionState}")?;
     let lists = root.required("KafkaPartitionState", "lists of partitions")?;
     let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
@@ -69,7 +70,7 @@ pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Clu
     ignored.note(notes);
     if is_partial {
         let message = "Cruise Control shows only unhealthy partitions; verbose=true shows all";
-        notes.push(Note::new(NoteCode::PartitionsMissing, message));
+        notes.push(Finding::note(FindingCode::PartitionsMissing, message));
     }
     state_notes(&state, notes);
     Ok(state)

@@ -41,9 +41,10 @@ use super::text::{Joined, Line, Skipped, Topics, no_such_line, state_notes};
 use crate::{
     cluster::BrokerId,
     error::{Error, listed},
+    findings::{Finding, FindingCode},
     limits::MAX_TEXT_BYTES,
     state::{ClusterState, Leader, PartitionState, TopicState},
-    value::{Note, NoteCode, checked_text},
+    value::checked_text,
 };
 
 /// Configs of all topics of one text: many times what a cluster of [`MAX_TOPICS`](crate::limits::MAX_TOPICS) sets.
@@ -66,7 +67,7 @@ const MAX_CONFIGS: usize = 5_000_000;
 /// # Errors
 /// Returns `PARSE_ERROR` for a malformed or duplicate line, `UNEXPECTED_FORMAT` if the input has no listing, or
 /// `LIMIT_EXCEEDED`.
-pub fn parse_describe(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+pub fn parse_describe(source: &str, text: &str, notes: &mut Vec<Finding>) -> Result<ClusterState, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut topics = Topics::new(source);
     let mut skipped = Skipped::default();
@@ -100,10 +101,13 @@ pub fn parse_describe(source: &str, text: &str, notes: &mut Vec<Note>) -> Result
     skipped.note(notes);
     if let Some(topic) = state.topics.iter().find(|topic| has_cut_line(topic)) {
         let message = format_args!("a line of {} seems to be cut off, so it lacks replicas", topic.name);
-        notes.push(Note::new(NoteCode::PartialView, message));
+        notes.push(Finding::note(FindingCode::PartialView, message));
     }
     if !ignored.is_empty() {
-        notes.push(Note::new(NoteCode::FieldsIgnored, format_args!("ignored columns: {}", listed(&ignored))));
+        notes.push(Finding::note(
+            FindingCode::FieldsIgnored,
+            format_args!("ignored columns: {}", listed(&ignored)),
+        ));
     }
     state_notes(&state, notes);
     Ok(state)

@@ -13,13 +13,14 @@ use alloc::{collections::BTreeSet, format, vec::Vec};
 use crate::{
     cluster::Broker,
     error::Error,
+    findings::Finding,
     formats::{
         records::{FieldNames, topics_from},
         text::{Format, invalid, kcat_notes, kind_of_text, state_notes, unexpected},
     },
     limits::{MAX_BROKERS, MAX_JSON_BYTES},
     state::ClusterState,
-    value::{Field, Note, Top, Value, checked_text, opens_json},
+    value::{Field, Top, Value, checked_text, opens_json},
 };
 
 /// Reads the output of `kcat -L -J`: the brokers, of unknown rack, and the topics, in input order. `source` names the
@@ -31,7 +32,7 @@ use crate::{
 pub fn parse_kcat_json(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<(Vec<Broker>, ClusterState), Error> {
     let expected = "the output of kcat -L -J";
     let text = checked_text(source, text, MAX_JSON_BYTES)?;
@@ -48,7 +49,7 @@ pub fn parse_kcat_json(
 
 pub(crate) fn metadata_from(
     field: &Field<'_>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<(Vec<Broker>, ClusterState), Error> {
     let root = field.open_object("an object")?;
     let list = root.required("brokers", "a list of brokers")?;

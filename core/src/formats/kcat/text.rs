@@ -19,10 +19,11 @@ use alloc::{format, vec::Vec};
 use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, listed},
+    findings::{Finding, FindingCode},
     formats::text::{BrokerLines, Line, Skipped, Topics, kcat_notes, no_such_line, state_notes},
     limits::MAX_TEXT_BYTES,
     state::{ClusterState, Leader, PartitionState},
-    value::{Note, NoteCode, brief, checked_text},
+    value::{brief, checked_text},
 };
 
 /// A number of things that a line says will follow.
@@ -63,7 +64,7 @@ impl Announced<'_> {
 pub fn parse_kcat_text(
     source: &str,
     text: &str,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<(Vec<Broker>, ClusterState), Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut topics = Topics::new(source);
@@ -117,7 +118,10 @@ pub fn parse_kcat_text(
     kcat_notes(is_filtered, notes);
     if !faults.is_empty() {
         let faults = listed(faults.iter().map(|(line, fault)| format!("line {line}: {}", brief(fault))));
-        notes.push(Note::new(NoteCode::BrokerErrors, format_args!("brokers returned errors: {faults}")));
+        notes.push(Finding::note(
+            FindingCode::BrokerErrors,
+            format_args!("brokers returned errors: {faults}"),
+        ));
     }
     state_notes(&state, notes);
     Ok((brokers.into_brokers(), state))

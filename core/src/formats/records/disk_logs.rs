@@ -18,6 +18,7 @@ use alloc::{collections::BTreeSet, format, sync::Arc, vec::Vec};
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::topic_name,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TOPICS},
     sorted_map::SortedMap,
@@ -25,7 +26,7 @@ use crate::{
         CORDONED_LOG_DIRS, ClusterFacts, DiskCapacity, DiskLog, Disks, IdOnDisk, Listing, Log, MovedState,
         SharedName, SizesBuilder, TopicId, UnscannedDir,
     },
-    value::{Field, Note, NoteCode, Object, ToJson as _, Value, quoted},
+    value::{Field, Object, ToJson as _, Value, quoted},
 };
 
 /// What a file system keeps at its top; no log.
@@ -60,7 +61,7 @@ struct DiskReader<'a> {
     open: BTreeSet<BrokerId>,
     capacities: Vec<DiskCapacity>,
     topic: SharedName,
-    notes: Vec<Note>,
+    notes: Vec<Finding>,
 }
 
 /// Where a log lies.
@@ -74,7 +75,7 @@ struct Place<'a> {
 /// Reads the sizes, the capacities and which brokers are cordoned. Logs that a broker renamed are not replicas.
 pub(crate) fn log_dirs_from(
     field: &Field<'_>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<ClusterFacts<'static>, Error> {
     let mut reader = DiskReader::default();
     reader.brokers(field)?;
@@ -198,7 +199,7 @@ impl<'a> DiskReader<'a> {
                     "{log_dir} of broker {broker} has {LOST_FOUND}: the broker will not start again until it is \
                      removed"
                 );
-                self.notes.push(Note::new(NoteCode::NoLog, what));
+                self.notes.push(Finding::note(FindingCode::NoLog, what));
                 return Ok(());
             }
             let name = LogName::of_dir(name).ok_or_else(|| {

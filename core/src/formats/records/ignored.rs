@@ -4,7 +4,8 @@ use alloc::{borrow::ToOwned as _, string::String, vec::Vec};
 
 use crate::{
     error::listed,
-    value::{Note, NoteCode, Object, brief},
+    findings::{Finding, FindingCode},
+    value::{Object, brief},
 };
 
 const MOST: usize = 20;
@@ -31,10 +32,10 @@ impl Ignored {
     }
 
     /// Says which they were, if there were any.
-    pub(crate) fn note(&self, notes: &mut Vec<Note>) {
+    pub(crate) fn note(&self, notes: &mut Vec<Finding>) {
         if !self.0.is_empty() {
             let names = listed(self.0.iter().map(|name| brief(name)));
-            notes.push(Note::new(NoteCode::FieldsIgnored, format_args!("ignored fields: {names}")));
+            notes.push(Finding::note(FindingCode::FieldsIgnored, format_args!("ignored fields: {names}")));
         }
     }
 }

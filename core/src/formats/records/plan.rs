@@ -9,10 +9,11 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
+    findings::Finding,
     formats::text::{Joined, invalid},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES},
     state::{PLAN_ORIGIN, Plan, PlanEntry, PlanOrigin, Row, partition_repeated, sort_rows},
-    value::{Field, Note, Value, add_text},
+    value::{Field, Value, add_text},
 };
 
 /// The field that marks a plan saved with its starting state, and holds the version of that format.
@@ -86,7 +87,7 @@ pub(crate) fn write_reassignment<'a, E>(
 ///
 /// # Errors
 /// `INVALID_REQUEST`, naming the field: for an empty plan, for a partition listed twice, for another version.
-pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan, Error> {
+pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<Plan, Error> {
     let mut ignored = Ignored::default();
     let what = "a reassignment plan {version, partitions}";
     let list = if field.value().at(SAVED_PLAN).is_some_and(|version| !version.is_int(1)) {

@@ -42,10 +42,11 @@ use super::{
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of, listed},
+    findings::{Finding, FindingCode},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
     sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, TopicId, TopicState, check_name},
-    value::{Field, Note, NoteCode, Object, Value, quoted},
+    value::{Field, Object, Value, quoted},
 };
 
 /// What one kind of source calls things.
@@ -126,7 +127,7 @@ impl FieldNames {
 ///
 /// # Errors
 /// `INVALID_REQUEST`, `INVALID_TOPIC_EXCEPTION` and `LIMIT_EXCEEDED`, naming the field.
-pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Finding>) -> Result<ClusterState, Error> {
     if let Value::Map(_) = field.value() {
         let root = field.open_object("topics")?;
         if let Some(topics) = root.get("topics")? {
@@ -144,7 +145,10 @@ pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Clu
 }
 
 /// Reads one topic of a web console, or a list of them.
-pub(crate) fn console_topics_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+pub(crate) fn console_topics_from(
+    field: &Field<'_>,
+    notes: &mut Vec<Finding>,
+) -> Result<ClusterState, Error> {
     match field.value() {
         Value::Map(_) => read_topics(field, vec![(None, *field)], &FieldNames::CONSOLES, notes),
         _ => topics_from(field, &FieldNames::CONSOLES, notes),
@@ -154,7 +158,7 @@ pub(crate) fn console_topics_from(field: &Field<'_>, notes: &mut Vec<Note>) -> R
 pub(crate) fn topics_from(
     field: &Field<'_>,
     names: &'static FieldNames,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<ClusterState, Error> {
     read_topics(field, members(field, "topics", MAX_TOPICS)?, names, notes)
 }
@@ -163,7 +167,7 @@ fn read_topics(
     field: &Field<'_>,
     members: Vec<(Option<&str>, Field<'_>)>,
     names: &'static FieldNames,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<ClusterState, Error> {
     let mut reader =
         Reader { names, topics: Shown::default(), partitions: Shown::default(), left_out: Vec::new() };
@@ -176,15 +180,15 @@ fn read_topics(
         let name = topics.get(at).map_or("", |topic| &topic.name);
         return Err(topic_twice(field, at, name, names));
     }
-    reader.topics.note(NoteCode::TopicErrors, "topics", notes);
-    reader.partitions.note(NoteCode::PartitionErrors, "partitions", notes);
+    reader.topics.note(FindingCode::TopicErrors, "topics", notes);
+    reader.partitions.note(FindingCode::PartitionErrors, "partitions", notes);
     if !reader.left_out.is_empty() {
         let count = count_of("partition", reader.left_out.len());
         let what = format_args!("{count} left out, with an error in place of replicas");
-        notes.push(Note::new(NoteCode::PartitionsMissing, what));
+        notes.push(Finding::note(FindingCode::PartitionsMissing, what));
         let names = listed(&reader.left_out);
         let what = format_args!("{count} with an error in place of replicas may be offline: {names}");
-        notes.push(Note::new(NoteCode::PartialView, what));
+        notes.push(Finding::note(FindingCode::PartialView, what));
     }
     Ok(ClusterState { topics })
 }
@@ -209,9 +213,9 @@ impl Shown {
         Ok(())
     }
 
-    fn note(&self, code: NoteCode, what: &str, notes: &mut Vec<Note>) {
+    fn note(&self, code: FindingCode, what: &str, notes: &mut Vec<Finding>) {
         if self.count > 0 {
-            notes.push(Note::new(
+            notes.push(Finding::note(
                 code,
                 format_args!("{what} with an error, used as listed: {}, first {}", self.count, self.first),
             ));

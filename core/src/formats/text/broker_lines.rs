@@ -6,8 +6,8 @@ use super::line::Line;
 use crate::{
     cluster::{Broker, Rack},
     error::{Error, ErrorCode, count_of},
+    findings::{Finding, FindingCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    value::{Note, NoteCode},
 };
 
 /// Brokers in the order of their lines, each once.
@@ -44,11 +44,11 @@ impl BrokerLines {
     }
 
     /// The brokers of a tool that prints `null` for no rack.
-    pub(crate) fn finish(self, notes: &mut Vec<Note>) -> Vec<Broker> {
+    pub(crate) fn finish(self, notes: &mut Vec<Finding>) -> Vec<Broker> {
         let without = self.brokers.iter().filter(|broker| broker.rack == Rack::None).count();
         if without > 0 {
-            notes.push(Note::new(
-                NoteCode::NullRack,
+            notes.push(Finding::note(
+                FindingCode::NullRack,
                 format_args!(
                     "{} with the rack null, read as no rack; a rack that is really called null cannot be distinguished",
                     count_of("broker", without)

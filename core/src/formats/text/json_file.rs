@@ -16,8 +16,9 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode, count_of},
+    findings::{Finding, FindingCode},
     limits::MAX_TEXT_BYTES,
-    value::{Field, Note, NoteCode, Top, Value, checked_text, opens_json},
+    value::{Field, Top, Value, checked_text, opens_json},
 };
 
 /// A kind of file, for finding it in a text.
@@ -35,7 +36,7 @@ pub(crate) fn read_json(
     source: &str,
     text: &str,
     wanted: &Wanted<'_>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Value, Error> {
     let text = &*as_printed(checked_text(source, text, MAX_TEXT_BYTES)?);
     let (pieces, others) = json_pieces(Piece { line: 1, text });
@@ -58,7 +59,7 @@ pub(crate) fn json_alone<'t>(
     source: &str,
     text: &'t str,
     format: Option<Format>,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) -> Result<Cow<'t, str>, Error> {
     let is_json =
         matches!(format, Some(Format::Snapshot | Format::State | Format::Brokers | Format::KcatJson));
@@ -76,8 +77,8 @@ pub(crate) fn read_as<T>(
     source: &str,
     text: &str,
     wanted: &Wanted<'_>,
-    notes: &mut Vec<Note>,
-    read: fn(&Field<'_>, &mut Vec<Note>) -> Result<T, Error>,
+    notes: &mut Vec<Finding>,
+    read: fn(&Field<'_>, &mut Vec<Finding>) -> Result<T, Error>,
 ) -> Result<T, Error> {
     let value = read_json(source, text, wanted, notes)?;
     read(&Top::of_text(source, &value).field(), notes)
@@ -92,11 +93,11 @@ pub(crate) fn only_piece<'t>(source: &str, pieces: &[Piece<'t>]) -> Result<Optio
 }
 
 /// Says how many lines were passed over, but for empty ones and those that a tool is known to print.
-pub(crate) fn note_skipped(lines: &[Piece<'_>], known_lines: &[&str], notes: &mut Vec<Note>) {
+pub(crate) fn note_skipped(lines: &[Piece<'_>], known_lines: &[&str], notes: &mut Vec<Finding>) {
     let skipped = lines.iter().filter(|line| !is_known(line, known_lines)).count();
     if skipped > 0 {
-        notes.push(Note::new(
-            NoteCode::LinesSkipped,
+        notes.push(Finding::note(
+            FindingCode::LinesSkipped,
             format_args!("{} skipped, not part of the output", count_of("line", skipped)),
         ));
     }

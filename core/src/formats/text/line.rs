@@ -7,7 +7,8 @@ use super::error::{line_error, refused, shown_line};
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
-    value::{Note, NoteCode, quoted},
+    findings::{Finding, FindingCode},
+    value::quoted,
 };
 
 /// A line that is being read.
@@ -115,11 +116,11 @@ impl Skipped {
     }
 
     /// Says how many they were, if there were any.
-    pub(crate) fn note(self, notes: &mut Vec<Note>) {
+    pub(crate) fn note(self, notes: &mut Vec<Finding>) {
         if self.count > 0 {
             let Self { count, first } = self;
-            notes.push(Note::new(
-                NoteCode::LinesSkipped,
+            notes.push(Finding::note(
+                FindingCode::LinesSkipped,
                 format_args!(
                     "{} skipped, not part of the listing; the first is line {first}",
                     count_of("line", count)

@@ -8,30 +8,30 @@ use core::fmt::Display;
 
 use crate::{
     error::{count_of, listed, words},
+    findings::{Finding, FindingCode},
     state::{ClusterState, Leader, PartitionState, TopicState, repeated},
-    value::{Note, NoteCode},
 };
 
 /// What kcat cannot show of brokers: it prints Kafka's Metadata response, from which fenced brokers are missing.
 /// `is_filtered` tells whether it ran with `-t`.
-pub(crate) fn kcat_notes(is_filtered: bool, notes: &mut Vec<Note>) {
-    notes.push(Note::new(NoteCode::RacksUnknown, "kcat shows no racks, so racks are unknown"));
+pub(crate) fn kcat_notes(is_filtered: bool, notes: &mut Vec<Finding>) {
+    notes.push(Finding::note(FindingCode::RacksUnknown, "kcat shows no racks, so racks are unknown"));
     notes.push(live_brokers_note("kcat"));
     if is_filtered {
         let message =
             "kcat listed one topic, so the other topics are unknown; run it without -t to include them";
-        notes.push(Note::new(NoteCode::TopicsFiltered, message));
+        notes.push(Finding::note(FindingCode::TopicsFiltered, message));
     }
 }
 
 /// What no tool can show that asks for Kafka's metadata.
-pub(crate) fn live_brokers_note(tool: &str) -> Note {
+pub(crate) fn live_brokers_note(tool: &str) -> Finding {
     let what = "lists live brokers only: one that is down but still registered is missing here";
-    Note::new(NoteCode::FencedBrokersMissing, format_args!("{tool} {what}"))
+    Finding::note(FindingCode::FencedBrokersMissing, format_args!("{tool} {what}"))
 }
 
 /// Adds what is to be known about these topics.
-pub(crate) fn state_notes(state: &ClusterState, notes: &mut Vec<Note>) {
+pub(crate) fn state_notes(state: &ClusterState, notes: &mut Vec<Finding>) {
     let topics = state.topics.iter();
     let partitions =
         topics.clone().flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
@@ -45,28 +45,33 @@ pub(crate) fn state_notes(state: &ClusterState, notes: &mut Vec<Note>) {
         words(move |to| write!(to, "{} ({shown} of {count})", topic.name))
     });
     let what = "not all partitions are shown, the listing may be filtered";
-    note(NoteCode::PartitionsMissing, what, missing, notes);
+    note(FindingCode::PartitionsMissing, what, missing, notes);
 
     let offline = partitions.clone().filter(|(_, partition)| partition.leader == Leader::None);
     let count = offline.clone().count();
     let what = format!("{} without a leader", count_of("partition", count));
-    note(NoteCode::PartitionsOffline, what, offline.map(|(topic, partition)| name(topic, partition)), notes);
+    note(
+        FindingCode::PartitionsOffline,
+        what,
+        offline.map(|(topic, partition)| name(topic, partition)),
+        notes,
+    );
 
     let moving = partitions.clone().filter(|(_, partition)| partition.is_moving()).count();
     let of_topics = topics.clone().filter(|topic| topic.partitions.iter().any(PartitionState::is_moving));
     let what = format!("{} being reassigned, with old and new replicas", count_of("partition", moving));
-    note(NoteCode::ReassignmentInFlight, what, of_topics.map(|topic| &topic.name), notes);
+    note(FindingCode::ReassignmentInFlight, what, of_topics.map(|topic| &topic.name), notes);
 
     let mixed = topics.clone().filter(|topic| topic.replica_counts().groups() > 1);
     let mixed = mixed.map(|topic| words(move |to| write!(to, "{} {}", topic.name, topic.replica_counts())));
     let what = "partitions of one topic have different numbers of replicas";
-    note(NoteCode::MixedReplicationFactors, what, mixed, notes);
+    note(FindingCode::MixedReplicationFactors, what, mixed, notes);
 
     let doubled = partitions.clone().filter_map(|(topic, partition)| {
         let broker = *repeated(&partition.replicas).first()?;
         Some(words(move |to| write!(to, "{} (broker {broker})", name(topic, partition))))
     });
-    note(NoteCode::DuplicateReplicas, "replica lists contain a broker twice", doubled, notes);
+    note(FindingCode::DuplicateReplicas, "replica lists contain a broker twice", doubled, notes);
 
     // During a reassignment the first replica may be one that is still catching up.
     let settled = partitions.filter(|(_, partition)| !partition.is_moving());
@@ -77,8 +82,8 @@ pub(crate) fn state_notes(state: &ClusterState, notes: &mut Vec<Note>) {
         moved += usize::from(matches!(partition.leader, Leader::Broker(leader) if first != Some(&leader)));
     }
     if moved * 2 > settled_count {
-        notes.push(Note::new(
-            NoteCode::LeadersNotPreferred,
+        notes.push(Finding::note(
+            FindingCode::LeadersNotPreferred,
             format_args!(
                 "{moved} of {settled_count} partitions are not led by their first replica; a preferred \
                  election restores that, unless the brokers are so old that they list replicas in any order"
@@ -89,13 +94,13 @@ pub(crate) fn state_notes(state: &ClusterState, notes: &mut Vec<Note>) {
 
 /// Says what there is, if it is anywhere.
 fn note(
-    code: NoteCode,
+    code: FindingCode,
     what: impl Display,
     found: impl Iterator<Item: Display> + Clone,
-    notes: &mut Vec<Note>,
+    notes: &mut Vec<Finding>,
 ) {
     if found.clone().next().is_some() {
-        notes.push(Note::new(code, format_args!("{what}: {}", listed(found))));
+        notes.push(Finding::note(code, format_args!("{what}: {}", listed(found))));
     }
 }
 

@@ -18,10 +18,11 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
+    findings::{Finding, FindingCode},
     formats::text::{Joined, as_printed, file_name_error, is_file_name, refused},
     limits::{MAX_NAME_BYTES, MAX_TOPIC_FILE_BYTES, MAX_TOPICS},
     state::{DesiredTopic, name_fault},
-    value::{Field, Note, NoteCode, Top, Value, brief, checked_text, opens_json, quoted},
+    value::{Field, Top, Value, brief, checked_text, opens_json, quoted},
 };
 
 /// The most names that a note lists.
@@ -33,7 +34,10 @@ const RENDER: &str = "render the template first, for example with helm template 
 /// # Errors
 /// Returns `PARSE_ERROR` or `LIMIT_EXCEEDED`; `INVALID_REQUEST` for an unsupported layout, a topic that is declared twice,
 /// or topics of several clusters; and the codes of invalid names, counts and configs.
-pub fn parse_topics_files(files: &[(&str, &str)], notes: &mut Vec<Note>) -> Result<Vec<DesiredTopic>, Error> {
+pub fn parse_topics_files(
+    files: &[(&str, &str)],
+    notes: &mut Vec<Finding>,
+) -> Result<Vec<DesiredTopic>, Error> {
     let mut reader = TopicFiles::default();
     for (source, text) in files {
         reader.read_text(source, text, None)?;
@@ -285,7 +289,7 @@ impl TopicFiles {
     }
 
     /// Checks the files together, and returns the notes about what was skipped.
-    pub(crate) fn finish(&self) -> Result<Vec<Note>, Error> {
+    pub(crate) fn finish(&self) -> Result<Vec<Finding>, Error> {
         self.kustomizations.check()?;
         if let Some((_, error)) = self.owned.iter().find(|(name, _)| !self.names.contains(*name)) {
             return Err(error.clone());
@@ -295,22 +299,23 @@ impl TopicFiles {
             return Err(refused("topics", ErrorCode::InvalidRequest, what, &"no topics"));
         }
         let lists = [
-            (NoteCode::LinesSkipped, "skipped", &self.skipped),
+            (FindingCode::LinesSkipped, "skipped", &self.skipped),
             (
-                NoteCode::LinesSkipped,
+                FindingCode::LinesSkipped,
                 "skipped files that are hidden or ignored, are not YAML or JSON, or have no topics:",
                 &self.skipped_files,
             ),
-            (NoteCode::FieldsIgnored, "ignored fields of topics:", &self.ignored),
+            (FindingCode::FieldsIgnored, "ignored fields of topics:", &self.ignored),
         ];
-        let note = |(code, what, all): (NoteCode, &str, &BTreeSet<String>)| {
+        let note = |(code, what, all): (FindingCode, &str, &BTreeSet<String>)| {
             let names: Vec<_> = all.iter().take(MOST_NAMES).collect();
             let more = if all.len() > MOST_NAMES {
                 format!(" and {} more", all.len() - MOST_NAMES)
             } else {
                 String::new()
             };
-            (!all.is_empty()).then(|| Note::new(code, format_args!("{what} {}{more}", Joined(&names, ", "))))
+            (!all.is_empty())
+                .then(|| Finding::note(code, format_args!("{what} {}{more}", Joined(&names, ", "))))
         };
         Ok(lists.into_iter().filter_map(note).collect())
     }

@@ -5,10 +5,10 @@ use alloc::{borrow::ToOwned, string::String, vec::Vec};
 use crate::{
     analysis::{DiskLimits, KafkaVersion},
     cluster::Cluster,
+    findings::Finding,
     placement::{DEFAULT_CANARY_POD, Exemptions, Spread},
     setter::setter,
     state::{ClusterState, LogDirs, Plan},
-    value::Note,
 };
 
 /// Request for [`compare`](crate::api::compare()).
@@ -51,7 +51,7 @@ pub struct CompareRequest {
     /// The Kafka version that executes the plan.
     pub kafka_version: KafkaVersion,
     /// Notes about the input, copied to the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The topics that stay out of the pod in every choice.
     pub exempt: Exemptions,
     /// The disk capacities, and the limit on their use.

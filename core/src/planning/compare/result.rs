@@ -4,10 +4,10 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{FindingCode, Overview, PodDisk, Verdict},
+    analysis::{Finding, FindingCode, Overview, PodDisk, Verdict},
     cluster::BrokerId,
     error::Error,
-    value::{Decimal, Note},
+    value::Decimal,
 };
 
 /// A cluster summary and the outcome of each choice.
@@ -37,7 +37,7 @@ pub struct Comparison {
     /// The choices, in the order given.
     pub choices: Vec<ComparedChoice>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The first choices in words.
     pub overview: Overview,
 }

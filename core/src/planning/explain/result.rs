@@ -21,6 +21,7 @@ use crate::{
     analysis::Overview,
     cluster::BrokerId,
     error::Error,
+    findings::Finding,
     placement::Spread,
     planning::place::{
         request::{Algorithm, spread_name},
@@ -51,7 +52,7 @@ pub struct Explanation {
     pub warnings: Vec<PlacementWarning>,
     /// Notes about the cluster.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub notes: Vec<crate::value::Note>,
+    pub notes: Vec<Finding>,
     /// What was placed and what failed, in words.
     pub overview: Overview,
 }

@@ -5,10 +5,10 @@ use alloc::{string::String, vec::Vec};
 use crate::{
     analysis::{DiskLimits, KafkaVersion},
     cluster::BrokerId,
+    findings::Finding,
     planning::place::request::PlaceRequest,
     setter::setter,
     state::{ClusterState, LogDirs},
-    value::Note,
 };
 
 /// Request for [`generate`](crate::api::generate()).
@@ -28,7 +28,7 @@ pub struct GenerateRequest {
     /// The Kafka version that executes the plan. Defaults to the newest known version.
     pub kafka_version: KafkaVersion,
     /// Notes about the input, copied to the result.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The replica sizes. They do not affect the proposal, but its disk use is checked.
     pub log_dirs: Option<LogDirs>,
     /// The disk capacities, and the limit on their use.

@@ -46,7 +46,7 @@ use crate::{
     state::{
         ClusterState, Leader, Marks, PartitionState, PrintedPlan, Row, TopicState, ids_where, takes_replicas,
     },
-    value::{Decimal, Note, brief, quoted},
+    value::{Decimal, brief, quoted},
 };
 
 /// The current and proposed assignments.
@@ -71,7 +71,7 @@ pub struct Generated {
     /// Warnings to review before using the placement.
     pub warnings: Vec<PlacementWarning>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The findings that `validate` reports for the proposed plan.
     pub findings: Vec<Finding>,
     /// The root causes of the findings that `validate` also reports, most harmful first.
@@ -276,7 +276,7 @@ struct GeneratedData<'a> {
     /// Warnings to review before using the result.
     warnings: &'a [PlacementWarning],
     /// Notes about the input.
-    notes: &'a [Note],
+    notes: &'a [Finding],
     /// The findings that `validate` reports for the proposed plan.
     findings: &'a [Finding],
     /// The root causes of the findings, most harmful first.

@@ -14,10 +14,11 @@ use super::{
 use crate::{
     cluster::BrokerId,
     error::{listed, plural},
+    findings::{Finding, FindingCode},
     formats::Joined,
     sorting::CollectByInsertion as _,
     state::{DesiredTopic, TopicState},
-    value::{Note, NoteCode, brief},
+    value::brief,
 };
 
 const ASSIGNMENT: &str = "replicaAssignment";
@@ -94,13 +95,13 @@ impl Comparison {
         warnings
     }
 
-    pub(crate) fn note(&self) -> Option<Note> {
+    pub(crate) fn note(&self) -> Option<Finding> {
         let message = format!(
             "not compared, because the inputs do not show them for every existing topic: {}; check their spelling, \
              and read all configs from the live cluster, or add the output of kafka-configs --describe --all",
             listed(self.unknown.iter().map(|name| brief(name)))
         );
-        (!self.unknown.is_empty()).then(|| Note::new(NoteCode::ConfigsUnknown, message))
+        (!self.unknown.is_empty()).then(|| Finding::note(FindingCode::ConfigsUnknown, message))
     }
 }
 

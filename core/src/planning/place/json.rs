@@ -40,7 +40,7 @@ use crate::{
     error::Error,
     placement::{Assignment, EligibleSet, Spread},
     state::as_configs,
-    value::{Complete, Decimal, Note, Number, ToJson as _, WithNumbers},
+    value::{Complete, Decimal, Number, ToJson as _, WithNumbers},
 };
 
 impl Serialize for Placement {
@@ -98,7 +98,7 @@ pub(crate) struct PlacementData<'a, const FULL: bool> {
     warnings: &'a [PlacementWarning],
     /// Notes about the input. Omitted if there are none.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    notes: &'a [Note],
+    notes: &'a [Finding],
     /// With `balance`, the load of the whole cluster before and after.
     #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Balance>"))]

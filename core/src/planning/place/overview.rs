@@ -12,8 +12,9 @@ use super::{
 use crate::{
     analysis::{Overview, OverviewLine, Problems, Severity, Share},
     error::count_of,
+    findings::FindingCode,
     formats::Joined,
-    value::{NoteCode, brief},
+    value::brief,
 };
 
 /// The most partitions whose replicas are shown, and the most pods that get a line.
@@ -40,7 +41,7 @@ impl Placement {
         lines.extend(self.existing_line());
         lines.extend(self.warning_lines(check));
         lines.extend(OverviewLine::input_doubts(&self.notes));
-        let ignored = self.notes.iter().filter(|note| note.code == NoteCode::FieldsIgnored);
+        let ignored = self.notes.iter().filter(|note| note.code == FindingCode::FieldsIgnored);
         lines.extend(ignored.map(|note| OverviewLine::new("files", &note.message)));
         let verdict = problems.verdict("the checks have found no problem", &lines);
         let severity = check.findings.iter().map(|it| it.severity).max().filter(|it| *it > Severity::Info);

@@ -14,11 +14,11 @@ use crate::{
     analysis::{BrokerIndex, BrokerLoad},
     cluster::{BrokerId, Cluster},
     error::Error,
+    findings::Finding,
     formats::{self, check_whole, one_topic, placed_client_call},
     placement::{Eligibility, EligibleSet, IsolationRules, Spread},
     sorting::OrderBy as _,
     state::{Details, PlacementDetails, Plan, Row, Unplaced},
-    value::Note,
 };
 
 /// The assignment of each topic, the seed that reproduces it, and any warnings.
@@ -57,7 +57,7 @@ pub struct Placement {
     /// Warnings to review before using the placement.
     pub warnings: Vec<PlacementWarning>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The cluster's load before and after, if the brokers were chosen by it and not by Kafka's placer.
     pub balance: Option<Balance>,
     /// The desired topics that the cluster already has, or `None` if the request has no desired topics.

@@ -24,7 +24,7 @@ use crate::{
     error::{Body, Error, ErrorCode, refused},
     placement::{Assignment, EligibleSet, IsolationRules, PlacementSpec, Spread},
     spelling::Sentence,
-    value::{Decimal, Note, NoteCode},
+    value::Decimal,
 };
 
 impl Placement {
@@ -137,7 +137,6 @@ named! {
     Spread: Spread::NAMES.map(|(_, spread)| spread),
     ErrorCode: ErrorCode::ALL,
     FindingCode: FindingCode::ALL,
-    NoteCode: NoteCode::ALL,
     WarningCode: WarningCode::ALL,
     WarningKind: WarningKind::ALL,
 }
@@ -145,7 +144,7 @@ named! {
 structs! {
     Placement as PlacementForm {
         seed: Option<i64>, algorithm: Algorithm, spread: Spread, brokers: Cluster, eligible: Vec<EligibleSet>,
-        isolated_pods: Vec<String>, topics: Vec<TopicAnswer>, warnings: Vec<PlacementWarning>, notes: Vec<Note>,
+        isolated_pods: Vec<String>, topics: Vec<TopicAnswer>, warnings: Vec<PlacementWarning>, notes: Vec<Finding>,
         balance: Option<Balance>, existing: Option<Vec<ExistingTopic>>,
         #[serde(default)] cluster_id: Option<String>,
         #[serde(default)] allows_protected_growth: bool,
@@ -178,7 +177,6 @@ structs! {
         code: WarningCode, kind: WarningKind, message: String, pod: Option<String>, topics: Vec<String>,
         brokers: Vec<BrokerId>,
     }
-    Note as NoteForm { code: NoteCode, message: String }
     Balance as BalanceForm { before: Vec<BrokerLoad>, after: Vec<BrokerLoad>, disks: Vec<BrokerDisk> }
     BrokerLoad as LoadForm {
         broker: BrokerId, rack: Option<String>, pod: Option<String>, preferred_leaders: u64,

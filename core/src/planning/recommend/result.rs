@@ -8,7 +8,7 @@ use crate::{
     cluster::BrokerId,
     placement::{Exemptions, IsolationRule},
     state::as_rule,
-    value::{Decimal, Note},
+    value::Decimal,
 };
 
 /// The recommended canary pod and interval, with alternatives.
@@ -40,7 +40,7 @@ pub struct Recommendation {
     /// The checks that were skipped for lack of input.
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
-    pub notes: Vec<Note>,
+    pub notes: Vec<Finding>,
     /// The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and meet
     /// the request's constraints. Otherwise their findings say why they do not work.
     pub current: Option<RecommendedChoice>,

@@ -13,13 +13,14 @@ use crate::{
         CopyLoad, CopyMove, CopyRates, DiskLimits, Judge, Ledger, Sizes, ThrottleUse, Transfer, leader_of,
     },
     error::{Error, listed},
+    findings::{Finding, FindingCode},
     reassign::{
         rollback::{current_of, way_back},
         urgency::Urgency,
     },
     sorting::OrderBy as _,
     state::{ClusterState, LogDirs, PartitionState, Plan, PlanEntry, TopicState, missing},
-    value::{Decimal, Note, NoteCode, brief},
+    value::{Decimal, brief},
 };
 
 /// One part of a plan.
@@ -50,7 +51,7 @@ pub fn batches(
     log_dirs: Option<&LogDirs>,
     limits: BatchLimits,
     is_isolated: impl Fn(i32) -> bool,
-) -> Result<(Vec<Batch>, Vec<Note>), Error> {
+) -> Result<(Vec<Batch>, Vec<Finding>), Error> {
     let splitter = Splitter {
         current,
         plan,
@@ -81,7 +82,7 @@ impl Splitter<'_> {
     pub(crate) fn split(
         &self,
         is_isolated: &dyn Fn(&PlanEntry) -> bool,
-    ) -> Result<(Vec<Batch>, Vec<Note>, Ledger), Error> {
+    ) -> Result<(Vec<Batch>, Vec<Finding>, Ledger), Error> {
         let Self { current, plan, sizes, disks, limits, judge, min_isr } = *self;
         let mut entries: Vec<Entry<'_>> =
             plan.entries.iter().zip(current_of(current, &plan.rows())?).collect();
@@ -118,15 +119,15 @@ impl Splitter<'_> {
                 .map(|(entry, _)| format!("{}-{}", brief(&entry.topic), entry.partition))
                 .collect();
             if !names.is_empty() {
-                notes.push(Note::new(
-                    NoteCode::OverLimit,
+                notes.push(Finding::note(
+                    FindingCode::OverLimit,
                     format!("{why}, so each is a batch of its own: {}", listed(&names)),
                 ));
             }
         }
         if !groups.iter().flat_map(|group| &group.jobs).is_sorted_by_key(|job| job.is_late) {
             let message = "some partitions move out of the requested order, because they free disk space that others need";
-            notes.push(Note::new(NoteCode::OrderChanged, message));
+            notes.push(Finding::note(FindingCode::OrderChanged, message));
         }
         let batches =
             groups.into_iter().map(|group| batch(group, &entries, sizes, limits.throttle)).collect();

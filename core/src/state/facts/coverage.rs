@@ -4,9 +4,9 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::types::{ClusterFacts, Origin, PartNotes, Scope};
 use crate::{
+    findings::FindingCode,
     sorted_map::SortedMap,
     state::{ClusterState, Fact, Part, Snapshot, THROTTLED_REPLICAS, TopicState},
-    value::NoteCode,
 };
 
 /// How much of a cluster's topics a listing has.
@@ -101,8 +101,8 @@ impl ClusterFacts<'_> {
         });
         let is_superseded = |code| {
             shows_moves
-                || code == NoteCode::TopicsFiltered
-                || code == NoteCode::PartialView && !self.snapshot.lacks(Fact::Configs)
+                || code == FindingCode::TopicsFiltered
+                || code == FindingCode::PartialView && !self.snapshot.lacks(Fact::Configs)
         };
         self.notes.of(Part::Topics).retain(|note| !is_superseded(note.code));
     }

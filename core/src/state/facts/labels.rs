@@ -6,9 +6,10 @@ use super::types::{ClusterFacts, Labels};
 use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode, listed, named, refused},
+    findings::{Finding, FindingCode},
     sorting::CollectByInsertion as _,
     state::{Fact, Part, ids_where, unknown_broker},
-    value::{Note, NoteCode, quoted},
+    value::quoted,
 };
 
 impl Labels {
@@ -54,7 +55,7 @@ impl ClusterFacts<'_> {
         let message = format_args!(
             "no input lists the brokers, so they are those that hold a replica, and all count as running; {ADVICE}"
         );
-        self.notes.of(Part::Brokers).push(Note::new(NoteCode::FencedBrokersMissing, message));
+        self.notes.of(Part::Brokers).push(Finding::note(FindingCode::FencedBrokersMissing, message));
         Ok(())
     }
 
@@ -89,7 +90,7 @@ impl ClusterFacts<'_> {
                 refused(field, ErrorCode::BrokerIdNotRegistered, what, first).with_number("broker", *first)
             );
         };
-        self.other_notes.push(Note::new(NoteCode::UnknownBrokers, message));
+        self.other_notes.push(Finding::note(FindingCode::UnknownBrokers, message));
         Ok(brokers)
     }
 
@@ -146,13 +147,13 @@ impl ClusterFacts<'_> {
             if !dropped.is_empty() {
                 message = format!("{message}; they leave {} without a pod", named(dropped));
             }
-            self.other_notes.push(Note::new(NoteCode::RuleReplaced, message));
+            self.other_notes.push(Finding::note(FindingCode::RuleReplaced, message));
         }
         if pods.names.is_empty() || !kept.is_empty() {
             let subject = if kept.is_empty() { "any broker".into() } else { format!("{}", named(kept)) };
             let message =
                 format_args!("pods: no pod is given for {subject}, so those of the other inputs apply");
-            self.other_notes.push(Note::new(NoteCode::FieldsIgnored, message));
+            self.other_notes.push(Finding::note(FindingCode::FieldsIgnored, message));
         }
     }
 

@@ -10,10 +10,11 @@ use super::{
 use crate::{
     cluster::{Broker, Rack},
     error::{Error, ErrorCode, listed, named, refused},
+    findings::{Finding, FindingCode},
     sorted_map::SortedMap,
     sorting::OrderBy as _,
     state::{ClusterState, Fact, Part, Settings, Sizes, Snapshot, TopicState, Unknown, replacement_note},
-    value::{Note, NoteCode, brief},
+    value::brief,
 };
 
 /// Something that an argument stands for.
@@ -84,7 +85,7 @@ impl ClusterFacts<'_> {
     }
 
     fn note_conflict(&mut self, message: core::fmt::Arguments<'_>) {
-        self.other_notes.push(Note::new(NoteCode::InputsConflict, message));
+        self.other_notes.push(Finding::note(FindingCode::InputsConflict, message));
     }
 
     /// Arguments may describe two clusters on purpose, such as the topics of one on the brokers of another.
@@ -195,14 +196,14 @@ impl ClusterFacts<'_> {
                 scope.has_saved_pods |= other.has_saved_pods;
                 if is_complete {
                     self.snapshot.unknown.retain(|unknown| unknown.what != Fact::FencedBrokers);
-                    self.notes.of(part).retain(|note| note.code != NoteCode::FencedBrokersMissing);
+                    self.notes.of(part).retain(|note| note.code != FindingCode::FencedBrokersMissing);
                 }
             }
             Part::Topics => {
                 scope.has_implied_topics &= other.has_implied_topics;
                 scope.lists_all_topics |= other.lists_all_topics;
                 if lifts_filter {
-                    self.notes.of(part).retain(|note| note.code != NoteCode::TopicsFiltered);
+                    self.notes.of(part).retain(|note| note.code != FindingCode::TopicsFiltered);
                 }
                 if other.topics == Origin::Snapshot {
                     scope.topics = Origin::Snapshot;

@@ -4,8 +4,9 @@ use alloc::{collections::BTreeSet, format, string::String};
 
 use super::types::{ClusterFacts, Origin, Page};
 use crate::{
+    findings::{Finding, FindingCode},
     state::{Fact, PROBE_TOPIC, Part, Unknown},
-    value::{Note, NoteCode, brief},
+    value::brief,
 };
 
 const MISSING_PAGES: &str = "the listing has more pages than were given; load all of its pages together";
@@ -18,7 +19,7 @@ impl ClusterFacts<'_> {
             Page::AllNames { .. } => {}
             Page::MayOmitInternal { advice } => self.note_omitted(advice),
             Page::OneOf { .. } | Page::PartOf { .. } | Page::Before { .. } => {
-                self.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, MISSING_PAGES));
+                self.notes.of(Part::Topics).push(Finding::note(FindingCode::PartialView, MISSING_PAGES));
                 self.add_unknown([Unknown { what: Fact::Topics, why: MISSING_PAGES.into() }].into());
             }
         }
@@ -40,7 +41,7 @@ impl ClusterFacts<'_> {
             return;
         };
         let message = format_args!("{OMITTED}{}; {advice} as a user who may see all topics", brief(name));
-        let note = Note::new(NoteCode::TopicsFiltered, message);
+        let note = Finding::note(FindingCode::TopicsFiltered, message);
         self.notes.of(Part::Topics).push(note);
     }
 

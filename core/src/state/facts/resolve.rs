@@ -15,6 +15,7 @@ use super::{
 use crate::{
     cluster::Rack,
     error::{Error, ErrorCode, count_of, listed, named, refused},
+    findings::{Finding, FindingCode},
     placement::{IsolationRules, RULE_TOPIC},
     sorting::keep_only,
     state::{
@@ -22,7 +23,7 @@ use crate::{
         RuleSource, TopicState, Unknown, add_stopped_brokers, pod_members, replacement_note, same_rules,
         unfit_topic,
     },
-    value::{Note, NoteCode, brief},
+    value::brief,
 };
 
 /// The start of a note about sizes that cannot be used. It is outdated once an input has the sizes of replicas.
@@ -89,7 +90,7 @@ impl ClusterFacts<'_> {
             None => "the output of kafka-topics --describe, or use a snapshot".into(),
         };
         let message = format_args!("the input does not show the partitions of {why}; add {source}");
-        self.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, message));
+        self.notes.of(Part::Topics).push(Finding::note(FindingCode::PartialView, message));
         self.add_unknown([Unknown { what: Fact::Topics, why }].into());
     }
 
@@ -106,7 +107,7 @@ impl ClusterFacts<'_> {
                  drain, or give the brokers as a list without it",
                 named(&stopped)
             );
-            self.notes.of(Part::Brokers).push(Note::new(NoteCode::FencedBrokersMissing, message));
+            self.notes.of(Part::Brokers).push(Finding::note(FindingCode::FencedBrokersMissing, message));
         }
     }
 
@@ -166,7 +167,7 @@ impl ClusterFacts<'_> {
                  the output of kafka-log-dirs",
                 named(&uncertain)
             );
-            self.notes.of(Part::Brokers).push(Note::new(NoteCode::NotRead, message));
+            self.notes.of(Part::Brokers).push(Finding::note(FindingCode::NotRead, message));
         }
     }
 
@@ -180,7 +181,7 @@ impl ClusterFacts<'_> {
         }
         let why = format!("could not read the configs of {}", listed(&unread));
         let message = format_args!("{why}, so min.insync.replicas may be higher than assumed");
-        self.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, message));
+        self.notes.of(Part::Topics).push(Finding::note(FindingCode::PartialView, message));
         self.add_unknown([Unknown { what: Fact::Configs, why }].into());
     }
 
@@ -188,7 +189,7 @@ impl ClusterFacts<'_> {
     pub(crate) fn note_unused_configs(&mut self) {
         let configs = &self.pending.configs;
         let mut skip = |what: core::fmt::Arguments<'_>| {
-            self.other_notes.push(Note::new(NoteCode::LinesSkipped, format_args!("skipped {what}")));
+            self.other_notes.push(Finding::note(FindingCode::LinesSkipped, format_args!("skipped {what}")));
         };
         if !configs.topic.is_empty() {
             let names = listed(configs.topic.keys().map(|name| brief(name)));
@@ -268,7 +269,7 @@ impl ClusterFacts<'_> {
         if !settings.has_rules() && take(&mut self.scope.lists_rule_topic) && settings.published.is_none() {
             let message =
                 format_args!("this is a what-if: no rule is given, but topic {RULE_TOPIC} may hold one");
-            self.other_notes.push(Note::new(NoteCode::RuleReplaced, message));
+            self.other_notes.push(Finding::note(FindingCode::RuleReplaced, message));
         }
     }
 
@@ -276,7 +277,7 @@ impl ClusterFacts<'_> {
     pub(crate) fn drop_outdated_notes(&mut self) {
         if self.snapshot.brokers.iter().flatten().all(|broker| broker.fenced || broker.rack != Rack::Unknown)
         {
-            self.notes.of(Part::Brokers).retain(|note| note.code != NoteCode::RacksUnknown);
+            self.notes.of(Part::Brokers).retain(|note| note.code != FindingCode::RacksUnknown);
         }
         let has_sizes = self.sizes.is_some();
         let has_all_configs = self.has_all_configs();

@@ -6,10 +6,10 @@ use serde::Serialize;
 use super::configs::Configs;
 use crate::{
     cluster::{Broker, BrokerId},
+    findings::{Finding, FindingCode, serialize_notes},
     placement::IsolationRules,
     sorting::OrderBy as _,
     state::{ClusterState, DeclaredRule, Disks, Fact, LogDirs, Part, Published, Sizes, Snapshot, Unknown},
-    value::{Note, NoteCode},
 };
 
 /// What one or more inputs say about a cluster. The large parts are shared with the model that they come from.
@@ -23,7 +23,7 @@ pub(crate) struct ClusterFacts<'a> {
     pub(crate) scope: Scope,
     pub(crate) notes: PartNotes,
     /// Notes that concern no single part, and that every result lists.
-    pub(crate) other_notes: Vec<Note>,
+    pub(crate) other_notes: Vec<Finding>,
     pub(crate) pending: Pending,
 }
 
@@ -141,21 +141,26 @@ pub(crate) struct Source {
     pub(crate) listing: Option<String>,
     /// The notes about the inputs, or `None` to use those about the snapshot.
     pub(crate) notes: Option<PartNotes>,
-    pub(crate) other_notes: Vec<Note>,
+    #[serde(serialize_with = "serialize_notes")]
+    pub(crate) other_notes: Vec<Finding>,
 }
 
 /// Notes about the input, by the part that they concern. A result lists those of the parts that it uses.
 #[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct PartNotes {
-    brokers: Vec<Note>,
-    topics: Vec<Note>,
-    log_dirs: Vec<Note>,
-    groups: Vec<Note>,
+    #[serde(serialize_with = "serialize_notes")]
+    brokers: Vec<Finding>,
+    #[serde(serialize_with = "serialize_notes")]
+    topics: Vec<Finding>,
+    #[serde(serialize_with = "serialize_notes")]
+    log_dirs: Vec<Finding>,
+    #[serde(serialize_with = "serialize_notes")]
+    groups: Vec<Finding>,
 }
 
 impl PartNotes {
-    pub(crate) const fn of(&mut self, part: Part) -> &mut Vec<Note> {
+    pub(crate) const fn of(&mut self, part: Part) -> &mut Vec<Finding> {
         match part {
             Part::Brokers => &mut self.brokers,
             Part::Topics => &mut self.topics,
@@ -165,8 +170,8 @@ impl PartNotes {
     }
 
     /// Returns the note that the input of the topics was made for only one of them.
-    pub(crate) fn topic_filter(&self) -> Option<&Note> {
-        self.topics.iter().find(|note| note.code == NoteCode::TopicsFiltered)
+    pub(crate) fn topic_filter(&self) -> Option<&Finding> {
+        self.topics.iter().find(|note| note.code == FindingCode::TopicsFiltered)
     }
 
     /// Returns that note alone, for a snapshot without notes. It has no name in it.
@@ -175,12 +180,12 @@ impl PartNotes {
     }
 
     /// Returns the note that says which topics are missing.
-    pub(crate) fn partial_view(&self) -> Option<&Note> {
-        self.topics.iter().find(|note| note.code == NoteCode::PartialView)
+    pub(crate) fn partial_view(&self) -> Option<&Finding> {
+        self.topics.iter().find(|note| note.code == FindingCode::PartialView)
     }
 
     /// Returns the notes of these parts, in their order. An input that holds two parts has its notes listed once.
-    pub(crate) fn collect(&self, parts: &[Part]) -> Vec<Note> {
+    pub(crate) fn collect(&self, parts: &[Part]) -> Vec<Finding> {
         let of = |part: &Part| match part {
             Part::Brokers => &self.brokers,
             Part::Topics => &self.topics,
@@ -279,12 +284,12 @@ impl ClusterFacts<'_> {
     }
 
     /// Returns the notes about these parts, and those that concern no single part.
-    pub(crate) fn notes_on(&self, parts: &[Part]) -> Vec<Note> {
+    pub(crate) fn notes_on(&self, parts: &[Part]) -> Vec<Finding> {
         [self.notes.collect(parts), self.other_notes.clone()].concat()
     }
 
     /// Returns the note that the rule is unknown, or is not the published one.
-    pub(crate) fn rule_note(&self) -> Option<Note> {
+    pub(crate) fn rule_note(&self) -> Option<Finding> {
         let Snapshot { brokers, settings, .. } = &self.snapshot;
         settings.rule_note(brokers.as_deref().unwrap_or_default(), self.scope.lists_rule_topic)
     }

@@ -4,7 +4,8 @@ use std::fmt::Write as _;
 
 use podstripe::{
     Error, ErrorCode,
-    formats::{Note, describe_text, parse_describe},
+    analysis::Finding,
+    formats::{describe_text, parse_describe},
     limits::MAX_TOPICS,
     state::{ClusterState, Leader, PartitionState, TopicState},
 };
@@ -26,7 +27,7 @@ const TWO: &str = "Topic: t\tTopicId: AbCdEfGhIjKlMnOpQrStUA\tPartitionCount: 2\
     \tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\tElr: \tLastKnownElr: \n\
     \tTopic: t\tPartition: 1\tLeader: 2\tReplicas: 2,1\tIsr: 2,1\tElr: \tLastKnownElr: \n";
 
-fn read(text: &str) -> (ClusterState, Vec<Note>) {
+fn read(text: &str) -> (ClusterState, Vec<Finding>) {
     let mut notes = Vec::new();
     let state = parse_describe("current", text, &mut notes).unwrap_or_else(|error| panic!("{error}\n{text}"));
     (state, notes)
@@ -36,11 +37,11 @@ fn refused(text: &str) -> Error {
     parse_describe("current", text, &mut Vec::new()).expect_err(text)
 }
 
-fn codes(notes: &[Note]) -> Vec<&str> {
+fn codes(notes: &[Finding]) -> Vec<&str> {
     notes.iter().map(|note| note.code.name()).collect()
 }
 
-fn message<'n>(notes: &'n [Note], code: &str) -> &'n str {
+fn message<'n>(notes: &'n [Finding], code: &str) -> &'n str {
     &notes.iter().find(|note| note.code.name() == code).unwrap_or_else(|| panic!("{code}: {notes:?}")).message
 }
 

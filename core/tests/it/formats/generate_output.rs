@@ -2,7 +2,8 @@
 
 use podstripe::{
     Error, ErrorCode,
-    formats::{Half, Note, generate_text, parse_generate, parse_reassignment, reassignment_json},
+    analysis::Finding,
+    formats::{Half, generate_text, parse_generate, parse_reassignment, reassignment_json},
     state::{Plan, PlanEntry},
 };
 use proptest::{
@@ -186,7 +187,7 @@ fn a_paste_with_a_prompt_windows_lines_and_log_lines_is_read() {
         "\u{feff}$ kafka-reassign-partitions.sh --generate\r\nCurrent partition replica assignment  \r\n{log}{plan}\r\n\
          Proposed partition reassignment configuration\r\n{plan}$ \r\n"
     );
-    let mut notes: Vec<Note> = Vec::new();
+    let mut notes: Vec<Finding> = Vec::new();
     let read = parse_generate("plan", &text, &mut notes).unwrap();
     assert_eq!(read.current, read.proposed);
     assert_eq!(read.current.unwrap().entries[0].replicas, [1, 2]);

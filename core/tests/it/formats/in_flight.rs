@@ -4,7 +4,8 @@ use std::fmt::Write as _;
 
 use podstripe::{
     Error, ErrorCode,
-    formats::{Note, parse_in_flight},
+    analysis::Finding,
+    formats::parse_in_flight,
     state::{ClusterState, Leader, PartitionState},
 };
 use proptest::{
@@ -16,7 +17,7 @@ use proptest::{
 
 use super::example;
 
-fn read(text: &str) -> (ClusterState, Vec<Note>) {
+fn read(text: &str) -> (ClusterState, Vec<Finding>) {
     let mut notes = Vec::new();
     let state = parse_in_flight("list", text, &mut notes).unwrap_or_else(|error| panic!("{error}\n{text}"));
     (state, notes)

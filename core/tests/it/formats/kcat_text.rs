@@ -2,8 +2,9 @@
 
 use podstripe::{
     Error, ErrorCode,
+    analysis::Finding,
     cluster::{Broker, Rack},
-    formats::{Note, parse_kcat_json, parse_kcat_text},
+    formats::{parse_kcat_json, parse_kcat_text},
     state::{ClusterState, Leader},
 };
 use proptest::{
@@ -14,7 +15,7 @@ use proptest::{
 
 use super::example;
 
-fn read(text: &str) -> (Vec<Broker>, ClusterState, Vec<Note>) {
+fn read(text: &str) -> (Vec<Broker>, ClusterState, Vec<Finding>) {
     let mut notes = Vec::new();
     let (brokers, state) =
         parse_kcat_text("metadata", text, &mut notes).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -25,7 +26,7 @@ fn refused(text: &str) -> Error {
     parse_kcat_text("metadata", text, &mut Vec::new()).expect_err(text)
 }
 
-fn codes(notes: &[Note]) -> Vec<&str> {
+fn codes(notes: &[Finding]) -> Vec<&str> {
     notes.iter().map(|note| note.code.name()).collect()
 }
 

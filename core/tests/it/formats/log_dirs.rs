@@ -2,7 +2,8 @@
 
 use podstripe::{
     Error, ErrorCode,
-    formats::{Note, log_dirs_text, parse_log_dirs},
+    analysis::Finding,
+    formats::{log_dirs_text, parse_log_dirs},
     state::{FailedLogDir, LogDir, LogDirs, ReplicaSize},
 };
 use proptest::{
@@ -18,7 +19,7 @@ fn dir(broker: i32, path: &str) -> LogDir {
     LogDir { broker, log_dir: path.into() }
 }
 
-fn read(text: &str) -> Result<(LogDirs, Vec<Note>), Error> {
+fn read(text: &str) -> Result<(LogDirs, Vec<Finding>), Error> {
     let mut notes = Vec::new();
     parse_log_dirs("sizes", text, &mut notes).map(|read| (read, notes))
 }

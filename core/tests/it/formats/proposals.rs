@@ -2,7 +2,8 @@
 
 use podstripe::{
     Error, ErrorCode,
-    formats::{Note, Proposal, parse_proposals, proposals_json, proposals_plan, reassignment_json},
+    analysis::Finding,
+    formats::{Proposal, parse_proposals, proposals_json, proposals_plan, reassignment_json},
 };
 use proptest::{
     collection::{btree_map, vec},
@@ -18,7 +19,7 @@ const ANSWER: &str = r#"{"summary": {"numReplicaMovements": 2, "dataToMoveMB": 1
    "newReplicas": [3, 2]},
   {"topicPartition": "or-ders-12", "oldLeader": -1, "oldReplicas": [], "newReplicas": [4]}]}"#;
 
-fn read(text: &str) -> Result<(Vec<Proposal>, Vec<Note>), Error> {
+fn read(text: &str) -> Result<(Vec<Proposal>, Vec<Finding>), Error> {
     let mut notes = Vec::new();
     parse_proposals("proposals", text, &mut notes).map(|read| (read, notes))
 }

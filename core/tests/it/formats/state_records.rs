@@ -2,8 +2,8 @@
 
 use podstripe::{
     Error, ErrorCode,
+    analysis::Finding,
     api::{AuditRequest, read_metadata},
-    formats::Note,
     state::{ClusterState, Leader, PartitionState, TopicState},
     value::{ToJson as _, Value},
 };
@@ -16,13 +16,13 @@ use serde_json::{Value as Json, json};
 
 use super::example;
 
-fn read(value: &Value) -> Result<(ClusterState, Vec<Note>), Error> {
+fn read(value: &Value) -> Result<(ClusterState, Vec<Finding>), Error> {
     let brokers = ("brokers".into(), Value::List(Vec::new()));
     let request = Value::Map(vec![("current".into(), value.clone()), brokers]);
     AuditRequest::from_value(&request).map(|request| (request.current, request.notes))
 }
 
-fn read_json(value: &Json) -> Result<(ClusterState, Vec<Note>), Error> {
+fn read_json(value: &Json) -> Result<(ClusterState, Vec<Finding>), Error> {
     read(&Value::from_json("current", &value.to_string()).unwrap())
 }
 

@@ -4,7 +4,7 @@ use podstripe::{
     analysis::FindingCode,
     api::{ClusterModel, ParseRequest, options::RolloutOptions, parse},
     cluster::Rack,
-    formats::{Content, NoteCode, parse_brokers, read_document},
+    formats::{Content, parse_brokers, read_document},
     state::Snapshot,
 };
 
@@ -102,7 +102,7 @@ fn a_quorum_that_is_cut_off_or_contradicted_is_named() {
     let model = ClusterModel::load(["1,2,3", TOPICS, STATUS, &STATUS.replace("[1,2,3]", "[1,2,4]")]).unwrap();
     let notes = model.rollout(&RolloutOptions::default()).unwrap().notes;
     assert!(
-        notes.iter().any(|it| it.code == NoteCode::InputsConflict && it.message.contains("voters")),
+        notes.iter().any(|it| it.code == FindingCode::InputsConflict && it.message.contains("voters")),
         "{notes:?}"
     );
 }
@@ -115,12 +115,13 @@ fn parts_that_are_not_used_are_named() {
     };
     assert!(
         codes(&format!("{TOPICS}{}", configs("All configs for topic gone", 2)))
-            .contains(&NoteCode::LinesSkipped)
+            .contains(&FindingCode::LinesSkipped)
     );
     assert!(
-        codes(&format!("Feature: metadata.version\n{endpoints}{TOPICS}")).contains(&NoteCode::LinesSkipped)
+        codes(&format!("Feature: metadata.version\n{endpoints}{TOPICS}"))
+            .contains(&FindingCode::LinesSkipped)
     );
-    assert!(!codes(&format!("$ kafka-cluster.sh\n{endpoints}{TOPICS}")).contains(&NoteCode::LinesSkipped));
+    assert!(!codes(&format!("$ kafka-cluster.sh\n{endpoints}{TOPICS}")).contains(&FindingCode::LinesSkipped));
     let read = parse_brokers("brokers", &format!("{endpoints}{TOPICS}{}", example("kcat.txt"))).unwrap();
     assert!(read.notes.last().unwrap().message.starts_with("only the brokers of this input were read"));
 }

@@ -2,7 +2,8 @@
 
 use podstripe::{
     Error, ErrorCode,
-    formats::{Note, parse_topics_to_move, topics_to_move_json},
+    analysis::Finding,
+    formats::{parse_topics_to_move, topics_to_move_json},
 };
 use proptest::{
     collection::hash_set,
@@ -12,7 +13,7 @@ use serde_json::Value;
 
 use super::{example, files};
 
-fn read(text: &str) -> Result<(Vec<String>, Vec<Note>), Error> {
+fn read(text: &str) -> Result<(Vec<String>, Vec<Finding>), Error> {
     let mut notes = Vec::new();
     parse_topics_to_move("topics", text, &mut notes).map(|topics| (topics, notes))
 }

@@ -1,6 +1,7 @@
 //! What findings and their causes are about.
 
-use crate::{analysis::Severity, codes::codes};
+use super::severity::Severity;
+use crate::codes::codes;
 use Severity::{Error, Info, Warning};
 
 codes! {
@@ -12,6 +13,8 @@ codes! {
         AlreadyUnderMinIsr = "ALREADY_UNDER_MIN_ISR",
         /// All log directories are cordoned on a broker that would receive or keep replicas.
         BrokerCordoned = "BROKER_CORDONED",
+        /// Brokers returned errors, so their data is missing.
+        BrokerErrors = "BROKER_ERRORS",
         /// A broker with replicas is fenced: it is down or cannot reach the controller.
         BrokerFenced = "BROKER_FENCED",
         /// Kafka can still place new topics on a broker that a run has emptied.
@@ -26,8 +29,14 @@ codes! {
         CanaryOutsidePod = "CANARY_OUTSIDE_POD",
         /// A reassignment in progress must be cancelled first, or the plan will stall or lose replicas.
         CancelFirst = "CANCEL_FIRST",
+        /// Partitions whose reassignment could not finish are left out of the plan.
+        CannotFinish = "CANNOT_FINISH",
         /// New partitions would reject writes with acks=all, because too few of their replicas are in sync.
         CannotTakeWrites = "CANNOT_TAKE_WRITES",
+        /// The cluster is the result of `after` for a change that has errors.
+        ChangeRejected = "CHANGE_REJECTED",
+        /// Configs in a topics file are not compared with those of existing topics, because no input shows them.
+        ConfigsUnknown = "CONFIGS_UNKNOWN",
         /// The rules of two pods match one partition.
         ConflictingPodRules = "CONFLICTING_POD_RULES",
         /// No coordinator is in the canary pod, so a new build's coordinators are first tested on a stable broker.
@@ -36,7 +45,9 @@ codes! {
         CordonAddsMoves = "CORDON_ADDS_MOVES",
         /// Kafka rejects the creation or growth of a topic, or growth would keep the extra replicas of a move. It is a warning if only the cluster can tell.
         CreationRejected = "CREATION_REJECTED",
-        /// A demoted broker is or becomes the preferred leader of partitions.
+        /// New topics have taken a default for their partition count or replication factor.
+        DefaultUsed = "DEFAULT_USED",
+        /// A demoted broker is or becomes the preferred leader of partitions, or its election is left out.
         DemotedBroker = "DEMOTED_BROKER",
         /// The plan names log directories, but apply lets Kafka choose the directory of each new replica.
         DirectoriesIgnored = "DIRECTORIES_IGNORED",
@@ -68,16 +79,26 @@ codes! {
         DrainIncomplete = "DRAIN_INCOMPLETE",
         /// A broker appears twice in a replica list, which Kafka rejects in a plan.
         DuplicateReplica = "DUPLICATE_REPLICA",
+        /// A partition's replica list contains a broker twice.
+        DuplicateReplicas = "DUPLICATE_REPLICAS",
         /// A planner gives replicas to an empty broker that was not named, and that may have been drained.
         EmptyBrokerFilled = "EMPTY_BROKER_FILLED",
+        /// No partitions matched the listing's filter, so nothing was checked.
+        EmptyListing = "EMPTY_LISTING",
+        /// Topics have no partitions, which Kafka rejects.
+        EmptyTopic = "EMPTY_TOPIC",
         /// Topics have a smaller share of partitions in the canary pod than the interval implies.
         ExposureBelowIntended = "EXPOSURE_BELOW_INTENDED",
         /// The interval alone does not keep exposure within the limit, so it rises as topics are added.
         ExposureCanGrow = "EXPOSURE_CAN_GROW",
         /// A bad build on the canary brokers could reach a larger share of partitions or bytes than the given limit.
         ExposureTooHigh = "EXPOSURE_TOO_HIGH",
+        /// The source shows live brokers only, so one that is down but registered is missing.
+        FencedBrokersMissing = "FENCED_BROKERS_MISSING",
         /// A pod has enough brokers for new topics only if fenced brokers are counted.
         FencedBrokersNeeded = "FENCED_BROKERS_NEEDED",
+        /// Unknown fields or columns were ignored.
+        FieldsIgnored = "FIELDS_IGNORED",
         /// New topics are affected if every broker in a pod is fenced or shutting down.
         Fragile = "FRAGILE",
         /// Neither the cluster nor the settings record that a plan has emptied, demoted or restored a broker.
@@ -86,6 +107,8 @@ codes! {
         HandBackUnavailable = "HAND_BACK_UNAVAILABLE",
         /// A broker is the preferred leader of at least 1.5 times the mean of the writes or bytes, and reordering replicas would help.
         HotLeader = "HOT_LEADER",
+        /// Inputs disagree about a broker, topic or partition. The later input is used.
+        InputsConflict = "INPUTS_CONFLICT",
         /// Partitions of internal topics do not meet the goal, and the plan skips them.
         InternalTopics = "INTERNAL_TOPICS",
         /// Partitions of internal topics, and therefore their coordinators, are confined to a pod.
@@ -98,8 +121,14 @@ codes! {
         IsrUnknown = "ISR_UNKNOWN",
         /// A reassignment cannot finish because this Kafka version waits for a retained replica that is down.
         KeptReplicaUnavailable = "KEPT_REPLICA_UNAVAILABLE",
+        /// A topic grows, which changes the partition of existing keys.
+        KeysMove = "KEYS_MOVE",
+        /// One partition is so large that no plan can relieve its broker.
+        LargePartition = "LARGE_PARTITION",
         /// Partitions are not led by their preferred leader, although it is in sync.
         LeadersNotPreferred = "LEADERS_NOT_PREFERRED",
+        /// Partitions are omitted from an election, because their leaders are unknown.
+        LeadersUnknown = "LEADERS_UNKNOWN",
         /// A broker has far more preferred leaders than the most even share that the replicas allow.
         LeaderSkew = "LEADER_SKEW",
         /// A run cannot create the rule topic, so other runs would not see a deployment, its suspects, or the brokers that a plan retires.
@@ -110,6 +139,10 @@ codes! {
         LimitReached = "LIMIT_REACHED",
         /// A partition alone exceeds a limit, so no plan with that limit will move it.
         LimitTooLow = "LIMIT_TOO_LOW",
+        /// Unrelated lines, such as log messages, were skipped.
+        LinesSkipped = "LINES_SKIPPED",
+        /// Logs belong to topics or partitions that are missing from a possibly incomplete listing.
+        ListingMayBePartial = "LISTING_MAY_BE_PARTIAL",
         /// A recommended pod is hardly worth isolating: almost no topic gets a canary, or the exposure does not fall.
         LittleBenefit = "LITTLE_BENEFIT",
         /// A broker reports a failed log directory, whose replicas are offline.
@@ -132,12 +165,24 @@ codes! {
         MoveUnsafe = "MOVE_UNSAFE",
         /// A reassignment cannot finish because it would remove every replica that is in sync.
         NothingLeftInSync = "NOTHING_LEFT_IN_SYNC",
+        /// Nothing is listed: no partition matches, or the tool has failed.
+        NothingListed = "NOTHING_LISTED",
         /// A reassignment cannot finish because no in-sync replica is on a live broker.
         NothingToCopyFrom = "NOTHING_TO_COPY_FROM",
         /// The reassignment finishes with replicas that are not in sync.
         NotAllInSync = "NOT_ALL_IN_SYNC",
+        /// The brokers are not Apache Kafka, and replicate by other rules.
+        NotKafka = "NOT_KAFKA",
+        /// Something could not be read from the running cluster.
+        NotRead = "NOT_READ",
+        /// No canary member reads a topic, so the other members get its canary partitions too.
+        NoCanaryMember = "NO_CANARY_MEMBER",
+        /// A topic has no canary partition, so canary traffic and all other traffic share its partitions.
+        NoCanaryPartition = "NO_CANARY_PARTITION",
         /// No partition of these topics matches a rule, so the canary does not cover them.
         NoIsolatedPartition = "NO_ISOLATED_PARTITION",
+        /// A log directory has lost+found, which prevents the broker from restarting.
+        NoLog = "NO_LOG",
         /// The plan lists a partition without changing it.
         NoOp = "NO_OP",
         /// A demoted broker stays the preferred leader, because no other replica can lead or Kafka rejects a new order.
@@ -148,6 +193,8 @@ codes! {
         NoSpareRack = "NO_SPARE_RACK",
         /// No canary pod and interval meet the requirements of a recommendation.
         NoWorkingPod = "NO_WORKING_POD",
+        /// Brokers have the rack null, which is read as no rack.
+        NullRack = "NULL_RACK",
         /// Partitions are skipped because a plan would turn their observers into ordinary replicas.
         Observers = "OBSERVERS",
         /// The plan turns a partition's observers into ordinary replicas.
@@ -156,10 +203,24 @@ codes! {
         OfflineBroker = "OFFLINE_BROKER",
         /// A partition has no live leader, so reads and writes fail.
         OfflinePartition = "OFFLINE_PARTITION",
+        /// Only canary members read a topic, so they get all of its partitions.
+        OnlyCanaryMembers = "ONLY_CANARY_MEMBERS",
+        /// Every partition is a canary partition, so canary traffic and all other traffic share them.
+        OnlyCanaryPartitions = "ONLY_CANARY_PARTITIONS",
+        /// Some partitions move out of the requested order, to free disk space first.
+        OrderChanged = "ORDER_CHANGED",
         /// A partition that no rule matches has replicas in an isolated pod.
         OrdinaryInsidePod = "ORDINARY_INSIDE_POD",
+        /// Partitions exceed the batch limits or have an unknown size, so each gets its own batch.
+        OverLimit = "OVER_LIMIT",
         /// Topics or their settings may be missing from the input, so the result does not cover the whole cluster.
         PartialView = "PARTIAL_VIEW",
+        /// Not all partitions of the topics are shown.
+        PartitionsMissing = "PARTITIONS_MISSING",
+        /// Partitions have no leader.
+        PartitionsOffline = "PARTITIONS_OFFLINE",
+        /// Partitions have an error and are used as listed.
+        PartitionErrors = "PARTITION_ERRORS",
         /// The plan may break the Confluent placement constraints of a topic.
         PlacementConstraint = "PLACEMENT_CONSTRAINT",
         /// The plan changes no partition. It may be a saved copy of the current assignment.
@@ -174,6 +235,8 @@ codes! {
         PodlessBroker = "PODLESS_BROKER",
         /// Brokers have no pod, so they host partitions of every pod.
         PodlessBrokers = "PODLESS_BROKERS",
+        /// Brokers are in pods and no rule is given, so partitions are placed in every pod.
+        PodsWithoutRule = "PODS_WITHOUT_RULE",
         /// All brokers of a pod are fenced, so topics cannot be created.
         PodAllFenced = "POD_ALL_FENCED",
         /// After the plan, the failure of a pod affects more partitions. A warning only if no rule requires that.
@@ -196,6 +259,8 @@ codes! {
         QuorumAtRisk = "QUORUM_AT_RISK",
         /// The controller quorum has no majority without the canary brokers, so a bad build there can stop the cluster.
         QuorumInPod = "QUORUM_IN_POD",
+        /// A majority of the controller quorum is down, so no leader can be elected and no change can be made.
+        QuorumLost = "QUORUM_LOST",
         /// The input does not show the controller quorum, and the safety of the result depends on it.
         QuorumUnknown = "QUORUM_UNKNOWN",
         /// Replicas are on brokers without a rack although others have one, so they may share a rack.
@@ -216,6 +281,8 @@ codes! {
         ReassignmentStuck = "REASSIGNMENT_STUCK",
         /// The plan leaves partitions in fewer racks, or less able to survive the failure of one.
         RedundancyReduced = "REDUNDANCY_REDUCED",
+        /// The input does not show logs that the broker has renamed in order to delete or move them.
+        RenamedLogsNotShown = "RENAMED_LOGS_NOT_SHOWN",
         /// Replicas on live brokers are not in sync.
         ReplicasLagging = "REPLICAS_LAGGING",
         /// Partitions of a topic have the wrong replication factor.
@@ -234,14 +301,22 @@ codes! {
         RestartNeedsDowntime = "RESTART_NEEDS_DOWNTIME",
         /// A plan may elect a broker whose default retention or cleanup policy keeps fewer records than the current leader's.
         RetentionShorter = "RETENTION_SHORTER",
+        /// The rollback names unregistered or cordoned brokers, so Kafka or apply would reject it.
+        RollbackRejected = "ROLLBACK_REJECTED",
+        /// The two clusters of a comparison have different rules.
+        RulesDiffer = "RULES_DIFFER",
         /// The given pods or rules differ from those that the cluster has published.
         RuleConflict = "RULE_CONFLICT",
         /// A rule has no effect because no usable broker declares its pod.
         RuleIgnored = "RULE_IGNORED",
+        /// The given rules or pods differ from those that the cluster carries, and replace them.
+        RuleReplaced = "RULE_REPLACED",
         /// The cluster may have a published rule, but it cannot be read.
         RuleUnknown = "RULE_UNKNOWN",
         /// The journal holds another plan or deployment that has not ended. For a restart, the cluster records such a deployment.
         RunUnfinished = "RUN_UNFINISHED",
+        /// The input contains the outputs of several tools, which were read as one cluster.
+        SeveralOutputs = "SEVERAL_OUTPUTS",
         /// The plan moves partitions of a topic that every pod depends on into an isolated pod.
         SharedTopicIsolated = "SHARED_TOPIC_ISOLATED",
         /// A small part of a rebalance evens out the bytes. `bytesOnly` plans only that part.
@@ -252,10 +327,16 @@ codes! {
         SingleReplica = "SINGLE_REPLICA",
         /// The input has replica sizes or disk capacities for only part of the cluster.
         SizesUnknown = "SIZES_UNKNOWN",
+        /// A moving partition has a replica on a stopped broker, where Kafka's tool cannot set a throttle.
+        SourceBrokerDown = "SOURCE_BROKER_DOWN",
+        /// The input does not show the subscriptions of the group's members.
+        SubscriptionsUnknown = "SUBSCRIPTIONS_UNKNOWN",
         /// An unfinished or failed deployment keeps a broker from leading. A plan may give it replicas or leaders, or another deployment may let it lead again.
         SuspectBroker = "SUSPECT_BROKER",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
+        /// The throttle is so low that the first fetch of each copy overruns it, so copying may take less time.
+        ThrottleOverrun = "THROTTLE_OVERRUN",
         /// `apply` has raised its default throttle, because new writes left too little of it for the copy.
         ThrottleRaised = "THROTTLE_RAISED",
         /// A move would never finish, because replicating new writes uses the whole throttle.
@@ -264,10 +345,28 @@ codes! {
         TieredFollowers = "TIERED_FOLLOWERS",
         /// Partitions have too few eligible brokers to reach the goal or satisfy their rule.
         TooFewBrokers = "TOO_FEW_BROKERS",
+        /// The input was made for one topic, so the other topics of the cluster are unknown.
+        TopicsFiltered = "TOPICS_FILTERED",
+        /// Members read topics that are not among those given.
+        TopicsMissing = "TOPICS_MISSING",
+        /// An existing topic differs from its file in a way that the placement does not change.
+        TopicDiffers = "TOPIC_DIFFERS",
+        /// Topics have an error and are used as listed.
+        TopicErrors = "TOPIC_ERRORS",
+        /// A topic to create already exists in the cluster.
+        TopicExists = "TOPIC_EXISTS",
+        /// Topics have no id, so they have no hash, and their order in the group coordinator is not known.
+        TopicIdUnknown = "TOPIC_ID_UNKNOWN",
         /// A topic in the plan is marked for deletion.
         TopicMarkedForDeletion = "TOPIC_MARKED_FOR_DELETION",
+        /// A topic to grow does not exist, so the placement creates it.
+        TopicMissing = "TOPIC_MISSING",
+        /// Topics have the same name but a new id: they were deleted and created again.
+        TopicRecreated = "TOPIC_RECREATED",
         /// The plan adds a replica to a fenced or stopping broker, or to a cordoned one. From Kafka 4.3.2, it may not keep one on a cordoned broker either.
         UnavailableBroker = "UNAVAILABLE_BROKER",
+        /// Replicas are placed on fenced brokers, or a plan's broker list includes fenced, stopping or cordoned ones.
+        UnavailableBrokersListed = "UNAVAILABLE_BROKERS_LISTED",
         /// A fenced, stopping or cordoned broker keeps the replica it has. It is a warning if that leaves a planner no partition to change.
         UnavailableBrokerKept = "UNAVAILABLE_BROKER_KEPT",
         /// Brokers hold less than a quarter of their share of the replicas, as new ones do.
@@ -276,8 +375,12 @@ codes! {
         UnderMinIsr = "UNDER_MIN_ISR",
         /// A partition has out-of-sync replicas but still accepts writes.
         UnderReplicated = "UNDER_REPLICATED",
+        /// Rack sizes differ, so brokers in smaller racks get more load. It is a warning if one rack is over twice the size of another.
+        UnevenRacks = "UNEVEN_RACKS",
         /// A current or planned replica is on an unregistered broker. Kafka rejects new replicas there.
         UnknownBroker = "UNKNOWN_BROKER",
+        /// Brokers with replicas are not registered, so they are in no pod and no rack.
+        UnknownBrokers = "UNKNOWN_BROKERS",
         /// An accepted change names nothing that `apply` checks, so it has no effect.
         UnknownChange = "UNKNOWN_CHANGE",
         /// A rule exempts a topic that does not exist, which may be a typo.
@@ -288,8 +391,12 @@ codes! {
         UnknownPod = "UNKNOWN_POD",
         /// A topic has partitions with one replica, which are offline while their broker is down.
         UnreplicatedTopic = "UNREPLICATED_TOPIC",
+        /// Brokers get no replicas, because they are shutting down, cordoned or doubtful.
+        UnusableBrokers = "UNUSABLE_BROKERS",
         /// Every broker is in an isolated pod, so partitions without a rule may use any broker.
         VacuousIsolation = "VACUOUS_ISOLATION",
+        /// The result uses write rates. The message says how many were measured.
+        WritesMeasured = "WRITES_MEASURED",
         /// The write rate of a partition is unknown, so the throttle is not checked for its move.
         WriteRateUnknown = "WRITE_RATE_UNKNOWN",
         /// The plan or journal belongs to another cluster.
@@ -298,6 +405,24 @@ codes! {
 }
 
 impl FindingCode {
+    /// Returns whether a note with this code means that a result may be wrong. Any other note only gives context.
+    pub(super) const fn casts_doubt(self) -> bool {
+        matches!(
+            self,
+            Self::BrokerErrors
+                | Self::ChangeRejected
+                | Self::ConfigsUnknown
+                | Self::InputsConflict
+                | Self::PartialView
+                | Self::PartitionsMissing
+                | Self::PlanNotJson
+                | Self::RuleIgnored
+                | Self::RuleUnknown
+                | Self::SimilarLabels
+                | Self::TopicErrors
+        )
+    }
+
     /// Returns the possible severities of this code. Empty for codes used only by causes.
     #[must_use]
     pub const fn severities(self) -> &'static [Severity] {

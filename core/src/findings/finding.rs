@@ -5,11 +5,10 @@ use alloc::{
     vec::Vec,
 };
 use core::{cmp::Reverse, fmt};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
-use crate::{
-    analysis::FindingCode, analysis::Severity, cluster::BrokerId, setter::setter, sorting::OrderBy as _,
-};
+use super::{code::FindingCode, severity::Severity};
+use crate::{cluster::BrokerId, setter::setter, sorting::OrderBy as _, spelling::Sentence};
 
 /// A problem or observation reported by a check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -45,9 +44,25 @@ impl Finding {
         Self { code, severity, message, topic: None, partition: None, brokers: Vec::new(), cause: None }
     }
 
+    /// Creates a note, which is a finding about the input. It is a warning if it casts doubt on a result.
+    pub(crate) fn note(code: FindingCode, message: impl fmt::Display) -> Self {
+        let severity = if code.casts_doubt() { Severity::Warning } else { Severity::Info };
+        Self::new(code, severity, Sentence::new(message).as_str())
+    }
+
     setter!(fn with_brokers, brokers: Vec<BrokerId>);
     setter!(fn with_topic, topic: &str => Some(topic.into()));
     setter!(const fn with_partition, partition: Some(i32));
+}
+
+/// Writes notes as a snapshot stores them. Their severity follows from their code.
+pub(crate) fn serialize_notes<S: Serializer>(notes: &[Finding], serializer: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    struct Stored<'a> {
+        code: FindingCode,
+        message: &'a str,
+    }
+    serializer.collect_seq(notes.iter().map(|note| Stored { code: note.code, message: &note.message }))
 }
 
 /// The overall result of a check.
