@@ -96,7 +96,6 @@ import type {
   PartitionRow,
   PlacedTopic,
   Placement,
-  PlacementWarning,
   Preflight,
   ProbeStep,
   ProbeVerdict,
@@ -225,9 +224,6 @@ export interface DescribedCluster {
         { host: string; port: number; rack?: string | null | undefined; pod?: string | null | undefined }
       >;
 }
-
-/** @deprecated Use `PlacementWarning`. */
-export type Warning = Omit<PlacementWarning, "code"> & { code: string };
 
 /**
  * The result of `placeFlat`. Per-partition data is stored in 32-bit integer arrays. The load is omitted; it can be
@@ -592,20 +588,26 @@ export interface PlacementLike {
   }[];
 }
 
+/** The options of the functions that export a result. */
+export interface ExportOptions {
+  /** Whether to export a result although it has an error, or although the format leaves out its configs. */
+  allowErrors?: boolean | null | undefined;
+}
+
 /**
  * Returns all placed topics as a `kafka-reassign-partitions` plan, byte-identical to the tool's own. A planner's plan
- * also keeps its `podstripeOrigin`.
+ * also keeps its `podstripeOrigin`. Every export throws `EXPORT_REFUSED` for a result that has an error.
  * @group Start here
  */
-export function toReassignmentJson(placement: PlacementLike | PlanLike): string;
+export function toReassignmentJson(placement: PlacementLike | PlanLike, options?: ExportOptions | null): string;
 /** Returns the plan of a planner's result. */
-export function toReassignmentJson(result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike }): string;
+export function toReassignmentJson(result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike }, options?: ExportOptions | null): string;
 
 /**
  * Returns a topic's `kafka-topics --replica-assignment` argument. `topic` is optional if there is only one.
  * @group Start here
  */
-export function toReplicaAssignment(placement: PlacementLike | PlanLike, topic?: string | null): string;
+export function toReplicaAssignment(placement: PlacementLike | PlanLike, topic?: string | null, options?: ExportOptions | null): string;
 
 /** Partitions and their replicas, as a reassignment plan lists them. */
 export interface PlanLike {
@@ -659,43 +661,51 @@ export function toClientCall(
   placement: PlacementLike | PlanLike,
   client: "kafkajs",
   call: "createTopics",
+  options?: ExportOptions | null,
 ): KafkajsCreateTopics;
 export function toClientCall(
   placement: PlacementLike | PlanLike,
   client: "kafkajs",
   call: "createPartitions",
+  options?: ExportOptions | null,
 ): KafkajsCreatePartitions;
 export function toClientCall(
   placement: PlacementLike | PlanLike,
   client: "kafkajs",
   call: "alterPartitionReassignments",
+  options?: ExportOptions | null,
 ): KafkajsReassignments;
 export function toClientCall(
   placement: PlacementLike | PlanLike,
   client: "@platformatic/kafka",
   call: "createTopics",
+  options?: ExportOptions | null,
 ): PlatformaticCreateTopics;
 export function toClientCall(
   placement: PlacementLike | PlanLike,
   client: "@platformatic/kafka",
   call: "createPartitions",
+  options?: ExportOptions | null,
 ): PlatformaticCreatePartitions;
 export function toClientCall(
   placement: PlacementLike | PlanLike,
   client: "@platformatic/kafka",
   call: "alterPartitionReassignments",
+  options?: ExportOptions | null,
 ): PlatformaticReassignments;
 export function toClientCall(
   result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike },
   client: "kafkajs",
   call: "alterPartitionReassignments",
+  options?: ExportOptions | null,
 ): KafkajsReassignments;
 export function toClientCall(
   result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike },
   client: "@platformatic/kafka",
   call: "alterPartitionReassignments",
+  options?: ExportOptions | null,
 ): PlatformaticReassignments;
-export function toClientCall(placement: PlacementLike | PlanLike, client: string, call: string): unknown;
+export function toClientCall(placement: PlacementLike | PlanLike, client: string, call: string, options?: ExportOptions | null): unknown;
 
 /** Selects one of the two plans in `kafka-reassign-partitions --generate` output. */
 export type Half = "current" | "proposed";

@@ -45,7 +45,8 @@ LAYERS: dict[str, list[tuple[str, ...]]] = {
     "podstripe": [
         ("schema",),
         ("codes", "limits", "setter", "sorting", "spelling"),
-        ("error", "findings", "sorted_map"),
+        ("error", "sorted_map"),
+        ("findings",),
         ("placement_error",),
         ("value",),
         ("state",),

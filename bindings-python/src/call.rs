@@ -61,9 +61,13 @@ pub(crate) fn call_on<'py>(
 
 /// Returns a plan as JSON, in the form used in results.
 #[pyfunction]
-pub(crate) fn plan_json(py: Python<'_>, plan: &Bound<'_, PyAny>) -> PyResult<String> {
-    let plan = value_of(plan)?;
-    guarded(py, move || api::plan_json(&plan))
+pub(crate) fn plan_json(
+    py: Python<'_>,
+    plan: &Bound<'_, PyAny>,
+    options: &Bound<'_, PyAny>,
+) -> PyResult<String> {
+    let (plan, options) = (value_of(plan)?, value_of(options)?);
+    guarded(py, move || api::plan_json(&plan, &options))
 }
 
 /// Places topics. The request is the JSON form as Python objects: see `podstripe.place`.

@@ -7,6 +7,7 @@ use pyo3::{
     sync::PyOnceLock,
     types::{IntoPyDict as _, PyDict, PyList, PyString, PyTuple, PyType},
 };
+use std::borrow::Cow;
 use std::sync::{Arc, OnceLock};
 
 use crate::{
@@ -53,10 +54,12 @@ impl Placement {
         guarded(py, || Ok(self.check.get_or_init(|| self.placed.check().into_owned())))
     }
 
-    /// Issues a Python warning if the placement has an error.
-    fn warn_of_error(&self, py: Python<'_>) -> PyResult<()> {
-        let Some(error) = self.placed.first_error() else { return Ok(()) };
-        py.import("podstripe._clients")?.getattr("warn_of_export")?.call1((error, 1)).map(drop)
+    fn exported(&self, allow_errors: bool) -> Cow<'_, api::Placement> {
+        if allow_errors {
+            Cow::Owned(self.answer().clone().allow_errors())
+        } else {
+            Cow::Borrowed(self.answer())
+        }
     }
 }
 
@@ -176,10 +179,11 @@ impl Placement {
         })
     }
 
-    /// Warnings to review before using the placement.
+    /// The errors and warnings among the findings.
     #[getter]
     fn warnings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        self.warnings.get(py, || table("warnings", object_of(py, || &self.answer().warnings)?))
+        let check = self.check(py)?;
+        self.warnings.get(py, || table("warnings", object_of(py, || self.answer().warnings_with(check))?))
     }
 
     /// "fine" if no finding is an error or a warning, and otherwise "findings".
@@ -189,7 +193,7 @@ impl Placement {
         object_of(py, || check.verdict())
     }
 
-    /// The findings that `validate` reports for the placement.
+    /// What the placer reports, and what `validate` reports for the placement.
     #[getter]
     fn findings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
@@ -222,7 +226,7 @@ impl Placement {
         self.answer().cluster_id.as_deref()
     }
 
-    /// Notes about the input.
+    /// Notes about the input that cast no doubt on the result.
     #[getter]
     fn notes<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         table("notes", object_of(py, || &self.answer().notes)?)
@@ -240,15 +244,20 @@ impl Placement {
     }
 
     /// Returns all placed topics as a plan for `kafka-reassign-partitions`, byte for byte as that tool prints one.
-    fn to_reassignment_json(&self, py: Python<'_>) -> PyResult<String> {
-        self.warn_of_error(py)?;
-        guarded(py, || Ok(self.answer().to_reassignment_json()))
+    ///
+    /// Every export raises if the placement has an error, or configs that the format cannot hold, unless `allow_errors`
+    /// is set.
+    #[pyo3(signature = (*, allow_errors=false))]
+    fn to_reassignment_json(&self, py: Python<'_>, allow_errors: bool) -> PyResult<String> {
+        guarded(py, || self.exported(allow_errors).to_reassignment_json())
     }
 
     /// Passes the same plan to `write` in pieces, so that it need not fit in memory.
-    fn write_reassignment_json(&self, write: &Bound<'_, PyAny>) -> PyResult<()> {
-        self.warn_of_error(write.py())?;
-        self.answer().write_reassignment_json(|piece| write.call1((piece,)).map(drop))
+    #[pyo3(signature = (write, *, allow_errors=false))]
+    fn write_reassignment_json(&self, write: &Bound<'_, PyAny>, allow_errors: bool) -> PyResult<()> {
+        let written =
+            self.exported(allow_errors).write_reassignment_json(|piece| write.call1((piece,)).map(drop));
+        guarded(write.py(), || written)?
     }
 
     /// Returns all placed replicas as columns for a data frame: `polars.DataFrame(placed.to_columns())`.
@@ -278,11 +287,14 @@ impl Placement {
 
     /// Returns one topic as the `--replica-assignment` argument of `kafka-topics`. The name is optional for a single
     /// topic.
-    #[pyo3(signature = (topic=None))]
-    fn to_replica_assignment(&self, py: Python<'_>, topic: Option<&str>) -> PyResult<String> {
-        let text = guarded(py, || self.answer().to_replica_assignment(topic))?;
-        self.warn_of_error(py)?;
-        Ok(text)
+    #[pyo3(signature = (topic=None, *, allow_errors=false))]
+    fn to_replica_assignment(
+        &self,
+        py: Python<'_>,
+        topic: Option<&str>,
+        allow_errors: bool,
+    ) -> PyResult<String> {
+        guarded(py, || self.exported(allow_errors).to_replica_assignment(topic))
     }
 
     /// Returns the arguments for a Kafka client call that creates, grows or reassigns the placed topics.
@@ -294,9 +306,15 @@ impl Placement {
     /// `"kafka-python"` means kafka-python 3 or later. Release 2 takes other arguments.
     ///
     /// For a topics file, `"create_topics"` has only the new topics, and `"create_partitions"` only those that grow.
-    fn to_client_call<'py>(&self, py: Python<'py>, client: &str, call: &str) -> PyResult<Bound<'py, PyAny>> {
-        let text = guarded(py, || self.answer().to_client_call(client, call))?;
-        self.warn_of_error(py)?;
+    #[pyo3(signature = (client, call, *, allow_errors=false))]
+    fn to_client_call<'py>(
+        &self,
+        py: Python<'py>,
+        client: &str,
+        call: &str,
+        allow_errors: bool,
+    ) -> PyResult<Bound<'py, PyAny>> {
+        let text = guarded(py, || self.exported(allow_errors).to_client_call(client, call))?;
         py.import("podstripe._clients")?.getattr("shaped")?.call1((text,))
     }
 

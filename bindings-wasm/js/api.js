@@ -1,7 +1,6 @@
 import { argumentsText, decoded } from "./arguments.js";
 import { CALLS } from "./calls.js";
 import { errorOf } from "./error.js";
-import { warnOfError } from "./export-warning.js";
 import { withFields } from "./fields.js";
 import { partitionersOf } from "./partitioner.js";
 import { seeded } from "./seed.js";
@@ -48,14 +47,7 @@ export function bind(engine, convert) {
   };
   /** A call that takes some fields of its request as arguments, and the others as options. */
   const callWith = (name, options, fields) => call(name, withFields(options, fields));
-  /** Exports a result, and warns if it has an error. */
-  const exported = (name, result, ...values) => {
-    const data = asData(result);
-    return mapped(call(name, data, ...values), (text) => {
-      warnOfError(data);
-      return text;
-    });
-  };
+  const exported = (name, result, ...values) => call(name, asData(result), ...values);
   const placeJson = (request) => call("place", seeded(request));
   const plain = Object.entries(CALLS).map(([name, kind]) => [
     name,
@@ -78,11 +70,6 @@ export function bind(engine, convert) {
         return answer;
       });
     },
-    savePlan: (request) =>
-      mapped(call("savePlan", request), (text) => {
-        warnOfError(request.plan);
-        return text;
-      }),
     readBrokers: (text, options) => parsed(call("readBrokers", decoded(text), options)),
     readMetadata: (text) => parsed(call("readMetadata", decoded(text))),
     parse: (text, options) => parsed(callWith("parse", options, { text })),
@@ -92,8 +79,9 @@ export function bind(engine, convert) {
     diff: (before, after, options) => parsed(callWith("diff", options, { before, after })),
     explain: (request) => parsed(call("explain", seeded(request))),
     ...partitionersOf((options, run) => enter(convert.options, options, run)),
-    toReassignmentJson: (placement) => exported("toReassignmentJson", placement),
-    toReplicaAssignment: (placement, topic) => exported("toReplicaAssignment", placement, topic),
-    toClientCall: (placement, client, name) => parsed(exported("toClientCall", placement, client, name)),
+    toReassignmentJson: (placement, options) => exported("toReassignmentJson", placement, options),
+    toReplicaAssignment: (placement, topic, options) => exported("toReplicaAssignment", placement, topic, options),
+    toClientCall: (placement, client, name, options) =>
+      parsed(exported("toClientCall", placement, client, name, options)),
   };
 }

@@ -7,7 +7,7 @@
 // WebAssembly frames would leak their stack and allocations.
 
 import { isIterableRanges } from "./deprecated.js";
-import { CLUSTER, isBytes, isMap, isOpaque, tagOf, viewed } from "./fields.js";
+import { CLUSTER, isBytes, isMap, isOpaque, tagOf, viewed, withSummaries } from "./fields.js";
 
 /** More than core reads, so that it refuses what has been written until there: nothing endless is written. */
 const [DEEPEST, MOST] = [33, 2 ** 25];
@@ -23,7 +23,17 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
  * @param {boolean} [isForWorker] whether the sources of a worker's clusters may stand among the texts
  * @returns {[text: string, texts: string[]]}
  */
-export function argumentsText(values, name, isForWorker = false) {
+export const argumentsText = (values, name, isForWorker = false) =>
+  plainArgumentsText(values.map(withSummaries), name, isForWorker);
+
+/**
+ * Like `argumentsText`, for the entries that take only a plain list of brokers.
+ *
+ * @param {unknown[]} values
+ * @param {string} [name]
+ * @returns {[string, any[]]}
+ */
+export function plainArgumentsText(values, name, isForWorker = false) {
   const writer = new Writer(TEXT, isForWorker);
   // Only these read the rollback of a planner's result.
   const unread = name === "savePlan" || name === "applyStep" ? UNREAD : [...UNREAD, "rollback"];

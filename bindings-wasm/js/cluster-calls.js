@@ -1,7 +1,6 @@
 // @ts-check
 // The requests and results of `load` and of a cluster's methods.
 import { CALLS } from "./calls.js";
-import { warnOfError } from "./export-warning.js";
 import { CLUSTER, isBytes, isMissing, withFields } from "./fields.js";
 import { seeded } from "./seed.js";
 import { positionalFields, withLists } from "./short-forms.js";
@@ -48,10 +47,8 @@ export function methodRequest(name, values) {
 
 /**
  * @param {string} name
- * @param {any} request
  * @param {string} text
  */
-export function resultOf(name, request, text) {
-  if (name === "savePlan") warnOfError(request.plan);
+export function resultOf(name, text) {
   return CALLS[/** @type {keyof typeof CALLS} */ (name)] === "text" ? text : parseResult(text);
 }

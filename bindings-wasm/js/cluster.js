@@ -3,7 +3,7 @@
 import { argumentsText } from "./arguments.js";
 import { loadRequest, methodRequest, resultOf } from "./cluster-calls.js";
 import { DERIVATIONS, LISTS } from "./derivations.js";
-import { CLUSTER } from "./fields.js";
+import { CLUSTER, linked } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { Models, dueForSnapshot } from "./models.js";
 import { seeded } from "./seed.js";
@@ -103,7 +103,7 @@ export function withClusters(api, reserve) {
     }
 
     get summary() {
-      return (stateOf(this).summary ??= JSON.parse(call(this, "summary")));
+      return (stateOf(this).summary ??= linked(JSON.parse(call(this, "summary"))));
     }
 
     get brokers() {
@@ -151,7 +151,7 @@ export function withClusters(api, reserve) {
   for (const name of Object.keys(METHODS)) {
     define(name, (cluster, values) => {
       const request = methodRequest(name, values);
-      return resultOf(name, request, call(cluster, name, request));
+      return resultOf(name, call(cluster, name, request));
     });
   }
   for (const [name, argumentOf] of Object.entries(DERIVATIONS)) {

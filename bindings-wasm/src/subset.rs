@@ -17,11 +17,11 @@ pub(crate) fn call(name: &str, arguments: &[Value]) -> Result<Reply, Error> {
             .and_then(|it| api::place(&it))
             .map(|placed| placed.to_subset_json()),
         #[cfg(feature = "place")]
-        "toReassignmentJson" => api::reassignment_json(argument(0)),
+        "toReassignmentJson" => api::reassignment_json(argument(0), argument(1)),
         #[cfg(feature = "place")]
-        "toReplicaAssignment" => api::replica_assignment(argument(0), argument(1)),
+        "toReplicaAssignment" => api::replica_assignment(argument(0), argument(1), argument(2)),
         #[cfg(feature = "place")]
-        "toClientCall" => api::client_call(argument(0), argument(1), argument(2)),
+        "toClientCall" => api::client_call(argument(0), argument(1), argument(2), argument(3)),
         #[cfg(feature = "blast-radius")]
         "blastRadius" => api::BlastRadiusRequest::from_objects(argument(0))
             .and_then(|it| it.run_with_headline())

@@ -39,7 +39,7 @@ codes! {
         BrokerIdNotRegistered = "BROKER_ID_NOT_REGISTERED",
         /// One partition matches the rules of two pods.
         ConflictingPodRules = "CONFLICTING_POD_RULES",
-        /// The input has no rack information, but the caller required racks or a waiver.
+        /// The input has no rack information, so no brokers are chosen.
         RacksUnknown = "RACKS_UNKNOWN",
         /// Some brokers have a rack and some do not, but Kafka requires all or none.
         RacksIncomplete = "RACKS_INCOMPLETE",
@@ -75,6 +75,10 @@ codes! {
         ReassignmentInProgress = "REASSIGNMENT_IN_PROGRESS",
         /// A topic's partitions are not numbered 0, 1, 2 and so on.
         PartitionIdsNotContiguous = "PARTITION_IDS_NOT_CONTIGUOUS",
+        /// A result is not exported, because it has an error or the format would lose a part of it.
+        ExportRefused = "EXPORT_REFUSED",
+        /// The cluster may have a published rule, but it was not read, so no brokers are chosen.
+        RuleUnknown = "RULE_UNKNOWN",
         /// A bug in this library. Please report it.
         Internal = "INTERNAL_ERROR",
     }
@@ -112,6 +116,8 @@ impl ErrorCode {
             | Self::OffsetsOutOfOrder
             | Self::LocalStartWithoutTiering
             | Self::RemoteBeyondLogEnd
+            | Self::ExportRefused
+            | Self::RuleUnknown
             | Self::PartitionIdsNotContiguous => None,
         }
     }

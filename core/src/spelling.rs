@@ -127,6 +127,13 @@ const PHRASES: &[[&str; 3]] = &[
         // The command has no what-if.
         "",
     ],
+    ["list new ones in newBrokers", "list new ones in new_brokers", "list new ones in --new-brokers"],
+    [
+        "drained ones in the option retiring",
+        "drained ones in retiring=[...] of load",
+        "drained ones in --retiring",
+    ],
+    ["or set allowFewerReplicas", "or set allow_fewer_replicas=True", "or pass --allow-fewer-replicas"],
     ["Or set unthrottled to copy", "Or pass unthrottled=True to copy", "Or pass --throttle none to copy"],
     [
         "or set allowUnseenCluster to undo",

@@ -24,7 +24,7 @@ def codes_page(core: Core) -> str:
         "ErrorCode": ("Kafka code", {code: str(number or "") for code, number in core.kafka_codes.items()}),
     }
     blocks = (ROOT / "docs/codes.md").read_text(encoding="utf-8").rstrip().split("\n\n")
-    for name in ("FindingCode", "NoteCode", "WarningCode", "ErrorCode"):
+    for name in ("FindingCode", "ErrorCode"):
         title, cells = extra.get(name, (None, {}))
         rows = [["Code", title, "Meaning"], ["---", title and "---", "---"]]
         rows += [

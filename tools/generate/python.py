@@ -20,7 +20,6 @@ from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target,
 PACKAGE = "bindings-python/python/podstripe"
 OF_PLACEMENT = (
     "Exposure",
-    "PlacementWarning",
     "BrokerLoad",
     "BrokerDisk",
     "PlacementBalance",
@@ -84,7 +83,7 @@ from typing import Any, Literal
 from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._mixins import WithPlan, _Fraction, _Permission, _PlanExports, _SnakeCaseCall, _Text, _WithProposed
-from .._pickles import with_added_fields
+from .._pickles import former_class, with_added_fields
 from .._types import UNKNOWN, Broker, Counts, Exemptions, Group, Rule, Unknown
 """
 
@@ -98,13 +97,14 @@ def files(core: Core) -> dict[str, str]:
             modules[home] = IMPORTS + "".join(f"from .{at} import {each}\n" for each, at in homes.items() if at != home)
         modules[home] += _alias(core, name) if home == "enums" else _class(core, name)
     modules["explanation"] += 'FailedTopic = ExplainedTopic\n"""An `ExplainedTopic` that has an error."""\n'
+    modules["common"] += "__getattr__ = former_class\n"
     texts = {f"_results/{home}.py": text for home, text in modules.items()}
     texts["_results/__init__.py"] = '"""The result classes. Each module loads on first use."""\n'
     exports = _exports(core) | {name: f"_results.{home}" for name, home in homes.items() if home != "enums"}
     texts["_exports.py"] = f'"""The module of each public name."""\nHOMES = {dict(sorted(exports.items()))}\n'
     texts["__init__.pyi"] = "".join(f"from .{home} import {name} as {name}\n" for name, home in exports.items()) + (
         "__all__: list[str]\n__version__: str\n\n# Deprecated names.\n"
-        "PartitionMetadata = PartitionState\nTopicMetadata = TopicState\nWarning = PlacementWarning\n"
+        "PartitionMetadata = PartitionState\nTopicMetadata = TopicState\n"
     )
     return {f"{PACKAGE}/{path}": formatted(f"{PACKAGE}/{path}", text) for path, text in texts.items()}
 

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import json
-import warnings
 from typing import Any, Literal, NamedTuple, overload
 
-EXPORT_WARNING = "exporting a result that has an error"
+from . import _native
 
 
 class TopicPartition(NamedTuple):
@@ -16,35 +15,35 @@ class TopicPartition(NamedTuple):
     partition: int
 
 
-class _ClientCalls:
-    """A placement or plan that a Kafka client can create or apply."""
+class _Exports:
+    """A plan that Kafka's tool or a Kafka client can apply."""
 
     __slots__ = ()
 
     # A TypedDict could not be passed as a `dict[str, Any]`, and each client has its own class of partition keys.
     @overload
     def to_client_call(
-        self, client: Literal["confluent-kafka", "aiokafka"], call: Literal["create_topics"]
+        self, client: Literal["confluent-kafka", "aiokafka"], call: Literal["create_topics"], *, allow_errors: bool = False
     ) -> list[dict[str, Any]]: ...
     @overload
     def to_client_call(
-        self, client: Literal["confluent-kafka"], call: Literal["create_partitions"]
+        self, client: Literal["confluent-kafka"], call: Literal["create_partitions"], *, allow_errors: bool = False
     ) -> list[dict[str, Any]]: ...
     @overload
     def to_client_call(
-        self, client: Literal["kafka-python"], call: Literal["create_topics"]
+        self, client: Literal["kafka-python"], call: Literal["create_topics"], *, allow_errors: bool = False
     ) -> dict[str, dict[str, Any]]: ...
     @overload
     def to_client_call(
-        self, client: Literal["kafka-python", "aiokafka"], call: Literal["create_partitions"]
+        self, client: Literal["kafka-python", "aiokafka"], call: Literal["create_partitions"], *, allow_errors: bool = False
     ) -> dict[str, dict[str, Any]]: ...
     @overload
     def to_client_call(
-        self, client: Literal["kafka-python"], call: Literal["alter_partition_reassignments"]
+        self, client: Literal["kafka-python"], call: Literal["alter_partition_reassignments"], *, allow_errors: bool = False
     ) -> dict[Any, list[int]]: ...
     @overload
-    def to_client_call(self, client: str, call: str) -> Any: ...
-    def to_client_call(self, client: str, call: str) -> Any:
+    def to_client_call(self, client: str, call: str, *, allow_errors: bool = False) -> Any: ...
+    def to_client_call(self, client: str, call: str, *, allow_errors: bool = False) -> Any:
         """Return the arguments of a Kafka client's call.
 
         `client` is `"kafka-python"`, `"confluent-kafka"` or `"aiokafka"`, and `call` is `"create_topics"` or
@@ -59,25 +58,23 @@ class _ClientCalls:
         >>> plan.to_client_call("kafka-python", "alter_partition_reassignments")
         {TopicPartition(topic='t', partition=0): [1, 2]}
         """
-        arguments = shaped(self._client_call_json(client, call))
-        warn_of_error(self, 2)
-        return arguments
+        return shaped(_native.call("toClientCall", self._exported(), client, call, {"allow_errors": allow_errors}))
 
-    def _client_call_json(self, client: str, call: str) -> str:
-        raise NotImplementedError
+    def to_reassignment_json(self, *, allow_errors: bool = False) -> str:
+        """Return the plan as a `kafka-reassign-partitions` file, as the tool prints it, plus any `podstripe_origin`.
 
+        Every export raises for the plan of a result that has an error, unless `allow_errors` is set.
 
-def warn_of_error(result: object, stacklevel: int) -> None:
-    """Warns if an exported result has an error. A `stacklevel` of 1 is the caller."""
-    # Findings are sorted by severity.
-    for finding in getattr(result, "findings", ())[:1]:
-        if finding.severity == "error":
-            warn_of_export(finding.message, stacklevel + 1)
+        >>> import podstripe
+        >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
+        >>> plan.to_reassignment_json()
+        '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2],"log_dirs":["any","any"]}]}'
+        """
+        text: str = _native.call("toReassignmentJson", self._exported(), {"allow_errors": allow_errors})
+        return text
 
-
-def warn_of_export(error: str, stacklevel: int) -> None:
-    """Issues that warning for the message of an error."""
-    warnings.warn(f"{EXPORT_WARNING}: {error}", stacklevel=stacklevel + 1)
+    def _exported(self) -> object:
+        return self
 
 
 def shaped(text: str) -> Any:

@@ -14,7 +14,7 @@ from ._table import LargeTable, Source, Table, table_of
 from ._types import Broker, Rule
 
 if TYPE_CHECKING:
-    from . import ClusterSummary, Note, PartitionRow, RecommendedChoice, ReplicaRow, TopicState
+    from . import ClusterSummary, Finding, PartitionRow, RecommendedChoice, ReplicaRow, TopicState
     from .typing import IdsLike, PlanLike
 
 
@@ -40,8 +40,13 @@ class Cluster(Methods):
 
     @cached_property
     def brokers(self) -> Table[Broker]:
-        """The brokers with their racks and pods. Empty if no input lists them."""
-        return table_of(self.summary.brokers, Source(Cluster, "brokers", Broker))
+        """The brokers with their racks and pods. Empty if no input lists them.
+
+        Passed to a function, they bring the cluster's rules along. A copy or a slice does not.
+        """
+        table = table_of(self.summary.brokers, Source(Cluster, "brokers", Broker))
+        vars(table)["_summary"] = self.summary
+        return table
 
     @cached_property
     def topics(self) -> Named[TopicState] | None:
@@ -84,8 +89,8 @@ class Cluster(Methods):
         return table_of(self.summary.settings.rules if self.summary.settings else (), Source(Cluster, "rules", Rule))
 
     @property
-    def notes(self) -> Table[Note]:
-        """Notes about the inputs."""
+    def notes(self) -> Table[Finding]:
+        """The findings about the inputs. One that casts doubt on results is a warning."""
         return self.summary.notes
 
     def add_brokers(

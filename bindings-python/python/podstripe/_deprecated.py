@@ -7,8 +7,8 @@ import re
 import warnings
 from typing import Any
 
-RENAMED = {"Warning": "PlacementWarning", "TopicMetadata": "TopicState", "PartitionMetadata": "PartitionState"}
-"""Former class names. They are not in `__all__`, where `Warning` would shadow the built-in."""
+RENAMED = {"TopicMetadata": "TopicState", "PartitionMetadata": "PartitionState"}
+"""Former class names."""
 
 
 def warn(old: str, new: str, *, stacklevel: int) -> None:

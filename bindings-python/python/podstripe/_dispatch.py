@@ -7,7 +7,6 @@ from os import PathLike
 from typing import Any
 
 from . import _deprecated, _native
-from ._clients import warn_of_error
 from ._folders import topics_of
 from ._loaded import Loaded
 from ._place import seed_or_drawn
@@ -36,8 +35,6 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
         request["topics"] = topics_of(request["topics"])
     if name == "preflight" and isinstance(request.get("topics"), list | tuple):
         request["topics"] = [_planned(topic) for topic in request["topics"]]
-    if name == "savePlan":
-        warn_of_error(given.get("plan"), 3)
     cluster = arguments.get("self")
     if "current" in arguments:
         # Only these functions are methods too. The others would not look at the model.
@@ -64,7 +61,10 @@ def _inputs(arguments: tuple[Any, ...]) -> list[Any]:
 
 
 def _opened(value: Any) -> Any:
-    return BytesIO(value) if isinstance(value, bytes | bytearray) else value
+    if isinstance(value, bytes | bytearray):
+        return BytesIO(value)
+    # `cluster.brokers` keeps the rule of its cluster.
+    return value._summary if isinstance(value, tuple) and hasattr(value, "_summary") else value
 
 
 def _planned(topic: Any) -> Any:

@@ -57,9 +57,11 @@ def convert(
     topics: Sequence[str] | None = None,
     internal_topics: bool | None = None,
     topic: str | None = None,
+    allow_errors: bool | None = None,
 ) -> str:
     """Convert input to another format. `topic` names the topic if either format holds only one. `topics` and
-    `internal_topics` are as for `parse`.
+    `internal_topics` are as for `parse`. It raises for a result of podstripe that has an error, or whose configs
+    would be lost, unless `allow_errors` is set.
 
     >>> convert('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}', "replica-assignment")
     '1:2'

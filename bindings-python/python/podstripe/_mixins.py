@@ -5,7 +5,7 @@ from __future__ import annotations
 from math import nan
 
 from . import _native
-from ._clients import _ClientCalls, warn_of_error
+from ._clients import _Exports
 from ._deprecated import snake_case
 
 
@@ -44,57 +44,26 @@ class _SnakeCaseCall:
         object.__setattr__(self, "call", snake_case(self.call))
 
 
-class _PlanExports(_ClientCalls):
+class _PlanExports(_Exports):
     __slots__ = ()
 
-    def to_json(self) -> str:
-        """Return the plan as JSON, as it appears in every engine's results."""
-        return _native.plan_json(self)
-
-    def to_reassignment_json(self) -> str:
-        """Return the plan as a `kafka-reassign-partitions` file, as the tool prints it, plus any `podstripe_origin`.
-
-        >>> import podstripe
-        >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
-        >>> plan.to_reassignment_json()
-        '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2],"log_dirs":["any","any"]}]}'
-        """
-        text: str = _native.call("toReassignmentJson", self)
-        return text
-
-    def _client_call_json(self, client: str, call: str) -> str:
-        text: str = _native.call("toClientCall", self, client, call)
-        return text
+    def to_json(self, *, allow_errors: bool = False) -> str:
+        """Return the plan as JSON, as it appears in every engine's results. Kafka's tool takes this too."""
+        return _native.plan_json(self, {"allow_errors": allow_errors})
 
 
-class WithPlan(_ClientCalls):
+class WithPlan(_Exports):
     """A result with an exportable plan."""
 
     plan: _PlanExports
 
-    def to_reassignment_json(self) -> str:
-        """Return the plan as a `kafka-reassign-partitions` file."""
-        text: str = _native.call("toReassignmentJson", self._exported())
-        warn_of_error(self, 2)
-        return text
-
-    def _client_call_json(self, client: str, call: str) -> str:
-        text: str = _native.call("toClientCall", self._exported(), client, call)
-        return text
-
     def _exported(self) -> object:
-        """Returns the plan, with what tells a withheld plan from an empty one."""
-        unreachable = getattr(self, "unreachable", None)
-        return {"plan": self.plan, "unreachable": unreachable} if unreachable else self.plan
+        # The plan of a result that an earlier release has pickled does not know its errors.
+        return {name: getattr(self, name, None) for name in ("plan", "unreachable", "counts")}
 
 
-class _WithProposed(_ClientCalls):
+class _WithProposed(_Exports):
     proposed: _PlanExports
 
-    def to_reassignment_json(self) -> str:
-        """Return the proposed plan as a `kafka-reassign-partitions` file."""
-        warn_of_error(self, 2)
-        return self.proposed.to_reassignment_json()
-
-    def _client_call_json(self, client: str, call: str) -> str:
-        return self.proposed._client_call_json(client, call)
+    def _exported(self) -> object:
+        return self.proposed

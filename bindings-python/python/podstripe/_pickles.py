@@ -1,11 +1,35 @@
-"""Loads the pickles of a dataclass that has gained fields."""
+"""Loads the pickles of a dataclass that has gained fields, or that `Finding` has replaced."""
 
 from __future__ import annotations
 
 from dataclasses import MISSING, fields
+from functools import cache
 from typing import Any, TypeVar
 
 AnyClass = TypeVar("AnyClass", bound=type[Any])
+
+FORMER_FINDINGS = {
+    "Note": ("info", ("code", "message")),
+    "PlacementWarning": ("warning", ("code", "message", "pod", "topics", "brokers")),
+}
+"""The severity and the fields of each class that `Finding` has replaced."""
+
+
+@cache
+def former_class(name: str) -> type:
+    """Returns the class that a pickle names. Its objects become findings as they are loaded."""
+    if name not in FORMER_FINDINGS:
+        raise AttributeError(name)
+    from . import Finding
+
+    severity, names = FORMER_FINDINGS[name]
+
+    def set_state(self: Any, state: dict[str, Any] | list[Any]) -> None:
+        object.__setattr__(self, "__class__", Finding)
+        values = dict(zip(names, state, strict=False)) if isinstance(state, list) else state
+        _set_state(self, {"severity": severity} | values)
+
+    return type(name, (Finding,), {"__slots__": (), "__setstate__": set_state})
 
 
 def with_added_fields(cls: AnyClass) -> AnyClass:

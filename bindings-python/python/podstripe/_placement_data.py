@@ -37,8 +37,8 @@ class Placement:
     spread: str
     topics: dict[str, TopicPlacement]
     load: tuple[podstripe.BrokerLoad, ...]
-    warnings: tuple[podstripe.PlacementWarning, ...]
-    notes: tuple[podstripe.Note, ...]
+    warnings: tuple[podstripe.Finding, ...]
+    notes: tuple[podstripe.Finding, ...]
     balance: podstripe.PlacementBalance | None
     existing: tuple[podstripe.ExistingTopic, ...] | None
     cluster_id: str | None

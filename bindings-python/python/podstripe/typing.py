@@ -18,13 +18,11 @@ from ._results.enums import (
     Algorithm,
     ErrorCode,
     FindingCode,
-    NoteCode,
     ReadableFormat,
     RemedyCall,
     Severity,
     Spread,
     Verdict,
-    WarningCode,
     WritableFormat,
 )
 from ._types import Broker, Canary, Group, Member, Rule, Topic
@@ -45,7 +43,6 @@ __all__ = [
     "MembersLike",
     "NamesLike",
     "NewTopicsLike",
-    "NoteCode",
     "PlanLike",
     "ReadableFormat",
     "RemedyCall",
@@ -56,7 +53,6 @@ __all__ = [
     "TopicsLike",
     "Traffic",
     "Verdict",
-    "WarningCode",
     "WritableFormat",
 ]
 

@@ -4,7 +4,7 @@ import { instance } from "../instance.js";
 // @ts-expect-error: tools/wasm-build generates this file.
 import * as glue from "./podstripe_blast_radius.js";
 
-const { once, api } = instance(glue);
+const { once, api } = instance(glue, { takesClusters: false });
 
 export { PlacementError } from "../error.js";
 export const init = once(() => new URL("./podstripe_blast_radius_bg.wasm", import.meta.url));

@@ -34,7 +34,10 @@ export interface ConnectionOptions {
 export interface ReadOptions extends ConnectionOptions {
   /** The parts to read. Defaults to all. The published rule is read with brokers or topics. */
   parts?: readonly Part[] | null | undefined;
-  /** Whether to read every config of each topic, to compare it with a topics file. By default, only those that reports use. */
+  /**
+   * Whether to read every config of each topic, to compare it with a topics file, or only those that reports use.
+   * Defaults to true for `load`, and to false for `read`.
+   */
   allConfigs?: boolean | null | undefined;
 }
 

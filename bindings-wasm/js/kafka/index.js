@@ -63,7 +63,7 @@ export async function read(admin, options) {
 
 /** @type {typeof import("./index.js").load} */
 export async function load(admin, options) {
-  const { snapshot, given } = await snapshotOf(admin, options ?? {});
+  const { snapshot, given } = await snapshotOf(admin, { ...options, allConfigs: options?.allConfigs ?? true });
   return podstripe.load(snapshot, given);
 }
 

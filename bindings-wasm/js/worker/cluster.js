@@ -4,7 +4,7 @@
 import { argumentsText } from "../arguments.js";
 import { loadRequest, methodRequest, resultOf } from "../cluster-calls.js";
 import { DERIVATIONS, LISTS } from "../derivations.js";
-import { CLUSTER } from "../fields.js";
+import { CLUSTER, linked } from "../fields.js";
 import { METHODS } from "../methods.js";
 import { dueForSnapshot } from "../models.js";
 import { INSPECT, describeCluster } from "../summary.js";
@@ -76,7 +76,7 @@ export function clustersOf(post) {
      * @param {import("podstripe").ClusterSummary} summary
      */
     constructor(source, summary) {
-      this.summary = summary;
+      this.summary = linked(summary);
       this.brokers = summary.brokers;
       this.rules = summary.settings?.rules ?? [];
       this.notes = summary.notes;
@@ -114,7 +114,7 @@ export function clustersOf(post) {
   for (const name of Object.keys(METHODS)) {
     define(name, async (source, signal, ...values) => {
       const request = methodRequest(name, values);
-      return resultOf(name, request, await send(callOf(name, request, source), signal));
+      return resultOf(name, await send(callOf(name, request, source), signal));
     });
   }
   for (const [name, argumentOf] of Object.entries(DERIVATIONS)) {

@@ -67,12 +67,12 @@ interface Overloaded {
     call?: CallOptions,
   ) => Promise<Cluster>) &
     PromisedOverloads<typeof sync.load>;
-  toReassignmentJson: Promised<(placement: Placed) => string>;
+  toReassignmentJson: Promised<(placement: Placed, options?: sync.ExportOptions | null) => string>;
   toClientCall: (<Client extends keyof ClientCalls, Name extends keyof ClientCalls[Client]>(
     placement: Placed,
     client: Client,
     name: Name,
-    call?: CallOptions,
+    options?: (sync.ExportOptions & CallOptions) | null,
   ) => Promise<ClientCalls[Client][Name]>) &
     Promised<typeof sync.toClientCall>;
 }

@@ -3,8 +3,8 @@
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 
-use super::{Cause, Counts, Finding, FindingCode, Severity, Verdict, causes, similar_labels};
-use crate::{cluster::Cluster, sorting::OrderBy as _};
+use super::{Cause, Counts, Finding, FindingCode, Verdict, causes, similar_labels};
+use crate::{cluster::Cluster, findings::take_doubts, sorting::OrderBy as _};
 
 /// Warnings about the input of a report.
 #[derive(Default)]
@@ -13,7 +13,7 @@ pub(crate) struct InputFindings(Vec<Finding>);
 impl InputFindings {
     /// Checks the cluster's labels, and moves the notes that affect the verdict out of `notes`.
     pub(crate) fn take(notes: &mut Vec<Finding>, cluster: &Cluster) -> Self {
-        let mut findings: Vec<_> = notes.extract_if(.., |note| note.severity > Severity::Info).collect();
+        let mut findings = take_doubts(notes);
         for message in similar_labels(cluster.brokers()) {
             let finding = Finding::note(FindingCode::SimilarLabels, message);
             if !findings.contains(&finding) {

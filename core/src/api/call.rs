@@ -115,15 +115,15 @@ calls! { it:
     "place" [place_options::PLACE] => data(it.cluster.place_value("place", it.request())?),
     "readBrokers" => data(api::read_brokers(&api::BrokersRequest::from_values(it.at(0), it.at(1))?)?),
     "readMetadata" => data(api::read_metadata(text_from("metadata", "the metadata", it.at(0))?)?),
-    "toReassignmentJson" => text(api::reassignment_json(it.at(0))?),
-    "toReplicaAssignment" => text(api::replica_assignment(it.at(0), it.at(1))?),
-    "toClientCall" => text(api::client_call(it.at(0), it.at(1), it.at(2))?),
+    "toReassignmentJson" => text(api::reassignment_json(it.at(0), it.at(1))?),
+    "toReplicaAssignment" => text(api::replica_assignment(it.at(0), it.at(1), it.at(2))?),
+    "toClientCall" => text(api::client_call(it.at(0), it.at(1), it.at(2), it.at(3))?),
     "parse" [convert::PARSE] => data(parsed(&api::ParseRequest::from_value(it.request())?)?),
     "convert" [convert::CONVERT] => text(api::convert(&api::ConvertRequest::from_value(it.request())?)?),
     "snapshot" [snapshot::SIGNATURE] => text(snapshot_from_value(it.request())?),
     "merge" [merge::SIGNATURE] => data(api::merge(it.request())?),
     "generate" [generate::SIGNATURE] => data(generated(it)?),
-    "generateText" [generate::SIGNATURE] => text(generated(it)?.to_text()),
+    "generateText" [generate::TEXT_SIGNATURE] => text(generate::text(it.cluster, it.request())?),
     "isolate" [planners::ISOLATE] => data(it.cluster.plan(Purpose::Isolate, it.request())?),
     "drain" [planners::DRAIN] => data(it.cluster.plan(Purpose::Drain, it.request())?),
     "fill" [planners::FILL] => data(it.cluster.plan(Purpose::Fill, it.request())?),
@@ -168,7 +168,7 @@ calls! { it:
 }
 
 fn generated(arguments: &Arguments<'_>) -> Result<api::Generated, Error> {
-    let (model, options) = generate::read(arguments.cluster, arguments.request())?;
+    let (model, options) = generate::read(arguments.cluster, generate::SIGNATURE, arguments.request())?;
     model.generate(&options)
 }
 
@@ -180,9 +180,9 @@ fn generated(arguments: &Arguments<'_>) -> Result<api::Generated, Error> {
 /// |---|---|
 /// | `readBrokers` | text, `{racks, pods}` |
 /// | `readMetadata` | text |
-/// | `toReassignmentJson` | a placement or plan |
-/// | `toReplicaAssignment` | a placement or plan, a topic's name |
-/// | `toClientCall` | a placement or plan, a client, its call |
+/// | `toReassignmentJson` | a placement or plan, `{allowErrors}` |
+/// | `toReplicaAssignment` | a placement or plan, a topic's name, `{allowErrors}` |
+/// | `toClientCall` | a placement or plan, a client, its call, `{allowErrors}` |
 ///
 /// # Errors
 /// Returns the function's errors, or `INVALID_REQUEST` for an unknown name.

@@ -50,9 +50,9 @@ impl CreatingModel {
             "topics" => Reply::Text(Complete(model.topics().map(|state| state.topics.as_slice())).to_json()),
             "toExactJson" => Reply::Text(model.to_exact_json()),
             "toJson" => Reply::Text(model.to_json_value(at(0))?),
-            "toReassignmentJson" => Reply::Text(reassignment_json(at(0))?),
-            "toReplicaAssignment" => Reply::Text(replica_assignment(at(0), at(1))?),
-            "toClientCall" => Reply::Text(client_call(at(0), at(1), at(2))?),
+            "toReassignmentJson" => Reply::Text(reassignment_json(at(0), at(1))?),
+            "toReplicaAssignment" => Reply::Text(replica_assignment(at(0), at(1), at(2))?),
+            "toClientCall" => Reply::Text(client_call(at(0), at(1), at(2), at(3))?),
             _ => return Err(only_in_full_entry(name)),
         })
     }

@@ -97,7 +97,6 @@ pub use crate::planning::place::request::{Algorithm, OnError, Partitions, PlaceR
 pub use crate::planning::place::result::{Placement, Spec};
 pub use crate::planning::place::run::{place, place_with};
 pub use crate::planning::place::topic::{TopicAnswer, TopicPlacement};
-pub use crate::planning::place::warning::{PlacementWarning, WarningCode, WarningKind};
 pub use crate::planning::recommend::result::{
     Coverage, ExemptTopics, FullestDisk, GridCell, Obstacle, PodExposure, PropertiesFile, RackBalance,
     Recommendation, RecommendedChoice, Tradeoff,

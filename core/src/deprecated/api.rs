@@ -4,9 +4,7 @@ use alloc::{string::String, vec, vec::Vec};
 use core::slice;
 
 use crate::{
-    api::{
-        FlatPlacement, Generated, Metadata, PlaceRequest, Placement, PlacementWarning, Reply, call, place,
-    },
+    api::{FlatPlacement, Generated, Metadata, PlaceRequest, Placement, Reply, call, place},
     error::Error,
     formats::BrokersText,
     value::{ToJson, Value},
@@ -18,7 +16,6 @@ renamed! {
     GenerateAnswer = Generated;
     MetadataAnswer = Metadata;
     PlaceAnswer = Placement;
-    Warning = PlacementWarning;
 }
 
 macro_rules! calls_by_name {

@@ -11,6 +11,8 @@ codes! {
     pub enum FindingCode {
         /// Partitions in the plan are below min.insync.replicas before it starts.
         AlreadyUnderMinIsr = "ALREADY_UNDER_MIN_ISR",
+        /// The two assignments of a diff are not the same.
+        AssignmentsDiffer = "ASSIGNMENTS_DIFFER",
         /// All log directories are cordoned on a broker that would receive or keep replicas.
         BrokerCordoned = "BROKER_CORDONED",
         /// Brokers returned errors, so their data is missing.
@@ -81,7 +83,7 @@ codes! {
         DuplicateReplica = "DUPLICATE_REPLICA",
         /// A partition's replica list contains a broker twice.
         DuplicateReplicas = "DUPLICATE_REPLICAS",
-        /// A planner gives replicas to an empty broker that was not named, and that may have been drained.
+        /// A planner would give replicas to an empty broker that may have been drained. It is an error, and there is no plan, if other brokers could take them.
         EmptyBrokerFilled = "EMPTY_BROKER_FILLED",
         /// No partitions matched the listing's filter, so nothing was checked.
         EmptyListing = "EMPTY_LISTING",
@@ -105,6 +107,8 @@ codes! {
         GoalNotRecorded = "GOAL_NOT_RECORDED",
         /// Kafka would reject a new order of some replica lists, so a deployment cannot take their leadership from a bad build.
         HandBackUnavailable = "HAND_BACK_UNAVAILABLE",
+        /// Topics that were not named keep more replicas than the new replication factor. It is an error if nothing else is to change.
+        HigherFactorKept = "HIGHER_FACTOR_KEPT",
         /// A broker is the preferred leader of at least 1.5 times the mean of the writes or bytes, and reordering replicas would help.
         HotLeader = "HOT_LEADER",
         /// Inputs disagree about a broker, topic or partition. The later input is used.
@@ -329,6 +333,8 @@ codes! {
         SizesUnknown = "SIZES_UNKNOWN",
         /// A moving partition has a replica on a stopped broker, where Kafka's tool cannot set a throttle.
         SourceBrokerDown = "SOURCE_BROKER_DOWN",
+        /// Brokers keep logs of replicas that they do not host.
+        StrayLogs = "STRAY_LOGS",
         /// The input does not show the subscriptions of the group's members.
         SubscriptionsUnknown = "SUBSCRIPTIONS_UNKNOWN",
         /// An unfinished or failed deployment keeps a broker from leading. A plan may give it replicas or leaders, or another deployment may let it lead again.

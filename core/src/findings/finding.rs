@@ -1,6 +1,7 @@
 //! What a check found: one shape for all checks.
 
 use alloc::{
+    format,
     string::{String, ToString as _},
     vec::Vec,
 };
@@ -8,7 +9,7 @@ use core::{cmp::Reverse, fmt};
 use serde::{Serialize, Serializer};
 
 use super::{code::FindingCode, severity::Severity};
-use crate::{cluster::BrokerId, setter::setter, sorting::OrderBy as _, spelling::Sentence};
+use crate::{cluster::BrokerId, error::named, setter::setter, sorting::OrderBy as _, spelling::Sentence};
 
 /// A problem or observation reported by a check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -34,6 +35,12 @@ pub struct Finding {
     /// The code of the finding's cause, or `None` if the result has no causes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<FindingCode>,
+    /// The affected pod, if a placer names one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pod: Option<String>,
+    /// The affected topics, if a placer reports them together.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub topics: Vec<String>,
 }
 
 impl Finding {
@@ -41,7 +48,25 @@ impl Finding {
     #[must_use]
     pub fn new(code: FindingCode, severity: Severity, message: impl fmt::Display) -> Self {
         let message = message.to_string();
-        Self { code, severity, message, topic: None, partition: None, brokers: Vec::new(), cause: None }
+        Self {
+            code,
+            severity,
+            message,
+            topic: None,
+            partition: None,
+            brokers: Vec::new(),
+            cause: None,
+            pod: None,
+            topics: Vec::new(),
+        }
+    }
+
+    pub(crate) fn warning(code: FindingCode, message: impl fmt::Display) -> Self {
+        Self::new(code, Severity::Warning, message)
+    }
+
+    pub(crate) fn info(code: FindingCode, message: impl fmt::Display) -> Self {
+        Self::new(code, Severity::Info, message)
     }
 
     /// Creates a note, which is a finding about the input. It is a warning if it casts doubt on a result.
@@ -50,9 +75,38 @@ impl Finding {
         Self::new(code, severity, Sentence::new(message).as_str())
     }
 
+    /// Returns whether it is an error or a warning.
+    #[must_use]
+    pub fn is_problem(&self) -> bool {
+        self.severity > Severity::Info
+    }
+
+    /// Returns the finding with these brokers named before its message, or `None` if there are none.
+    pub(crate) fn about(self, brokers: Vec<BrokerId>) -> Option<Self> {
+        let message = format!("{}: {}", named(&brokers), self.message);
+        (!brokers.is_empty()).then_some(Self { message, brokers, ..self })
+    }
+
+    setter!(fn with_pod, pod: &str => Some(pod.into()));
+    setter!(fn with_topics, topics: Vec<String>);
     setter!(fn with_brokers, brokers: Vec<BrokerId>);
     setter!(fn with_topic, topic: &str => Some(topic.into()));
     setter!(const fn with_partition, partition: Some(i32));
+}
+
+/// Returns the errors and warnings among these findings.
+pub(crate) fn problems(findings: &[Finding]) -> Vec<Finding> {
+    findings.iter().filter(|it| it.is_problem()).cloned().collect()
+}
+
+/// Removes the notes that cast doubt on a result, which belong with its findings.
+pub(crate) fn take_doubts(notes: &mut Vec<Finding>) -> Vec<Finding> {
+    notes.extract_if(.., |note| note.is_problem()).collect()
+}
+
+/// Returns the message of the first error.
+pub(crate) fn first_error(findings: &[Finding]) -> Option<&str> {
+    findings.iter().find(|it| it.severity == Severity::Error).map(|it| it.message.as_str())
 }
 
 /// Writes notes as a snapshot stores them. Their severity follows from their code.
@@ -75,6 +129,14 @@ pub enum Verdict {
     Fine,
     /// Errors or warnings.
     Findings,
+}
+
+impl Verdict {
+    /// Returns the verdict on a result with these findings.
+    #[must_use]
+    pub fn of(findings: &[Finding]) -> Self {
+        if findings.iter().any(Finding::is_problem) { Self::Findings } else { Self::Fine }
+    }
 }
 
 /// The number of findings of each severity.

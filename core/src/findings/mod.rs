@@ -6,7 +6,7 @@ mod not_checked;
 mod severity;
 
 pub use code::FindingCode;
-pub(crate) use finding::serialize_notes;
 pub use finding::{Counts, Finding, Verdict};
+pub(crate) use finding::{first_error, problems, serialize_notes, take_doubts};
 pub use not_checked::NotChecked;
 pub use severity::Severity;

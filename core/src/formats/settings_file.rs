@@ -54,6 +54,7 @@ impl SettingsFile {
         "balance",
         "retiring",
         "demoted",
+        "ignore",
     ];
     /// The maximum size of the file.
     pub const MAX_BYTES: usize = 16 << 10;
@@ -181,8 +182,10 @@ impl SettingsFile {
     /// Names the settings that have no effect on a loaded cluster. A pod map is an input of its own.
     fn skipped(&self) -> Option<Finding> {
         let is_skipped = |name: &&str| {
-            matches!(*name, "bootstrap-server" | "command-config" | "brokers" | "racks" | "balance")
-                || name.starts_with("exempt-") && self.get("canary-interval").is_none()
+            matches!(
+                *name,
+                "bootstrap-server" | "command-config" | "brokers" | "racks" | "balance" | "ignore"
+            ) || name.starts_with("exempt-") && self.get("canary-interval").is_none()
         };
         let names: Vec<&str> = self.values.keys().copied().filter(is_skipped).collect();
         (!names.is_empty()).then(|| {
@@ -209,7 +212,7 @@ fn text_of(name: &str, value: &DeValue<'_>) -> Result<String, &'static str> {
         ("retiring" | "demoted", DeValue::String(list)) => list.to_string(),
         ("retiring" | "demoted", _) => id(value)?,
         ("exempt-internal-topics" | "balance", _) => value.as_bool().ok_or("true or false")?.to_string(),
-        ("exempt-topic" | "exempt-prefix", DeValue::Array(items)) => {
+        ("exempt-topic" | "exempt-prefix" | "ignore", DeValue::Array(items)) => {
             items.iter().map(|item| word(item.get_ref())).collect::<Result<Vec<_>, _>>()?.join(",")
         }
         ("exempt-topic" | "exempt-prefix", _) => word(value)?,

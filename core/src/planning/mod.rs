@@ -4,6 +4,7 @@
 
 pub(crate) mod compare;
 pub(crate) mod explain;
+pub(crate) mod export;
 pub(crate) mod generate;
 pub(crate) mod place;
 pub(crate) mod recommend;

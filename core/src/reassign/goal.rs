@@ -46,6 +46,8 @@ pub struct Limits {
     pub to: Option<Vec<BrokerId>>,
     /// Whether `rebalance` stops once the bytes are even.
     pub bytes_only: bool,
+    /// With [`Goal::ReplicationFactor`], whether partitions with more replicas keep them.
+    pub only_raises: bool,
 }
 
 /// Whether a plan may change a topic.

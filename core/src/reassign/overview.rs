@@ -28,8 +28,7 @@ impl Reassigned {
     ) {
         let problems = Problems { findings: &self.findings, causes: &self.causes };
         let mut parts = Vec::new();
-        let mut about_input = OverviewLine::input_doubts(&self.notes);
-        about_input.extend(input.sizes.rates.as_deref().map(OverviewLine::write_rates));
+        let about_input = input.sizes.rates.as_deref().map(OverviewLine::write_rates);
         let mut lines = Vec::new();
         let mut figures = Vec::new();
         if self.plan.entries.is_empty() {
@@ -151,6 +150,7 @@ impl Reassigned {
             Code::ReassignmentInFlight,
             Code::UnavailableBroker,
         ];
+        const QUESTIONS: [FindingCode; 2] = [Code::EmptyBrokerFilled, Code::HigherFactorKept];
         let unreachable: u64 = self.unreachable.iter().map(|it| it.partitions).sum();
         if unreachable > 0 {
             Some(format!("no plan: {} cannot reach the goal", count_of("partition", unreachable)))
@@ -158,6 +158,8 @@ impl Reassigned {
             Some("no plan: the limits allow no change".into())
         } else if self.findings.iter().any(|it| it.code == Code::DrainIncomplete) {
             Some("no plan: the remaining replicas cannot move now".into())
+        } else if self.findings.iter().any(|it| it.is_problem() && QUESTIONS.contains(&it.code)) {
+            Some("no plan: the request can be read in two ways".into())
         } else if self.findings.iter().any(|it| it.severity > Severity::Info && SKIPPED.contains(&it.code)) {
             Some("no plan: the partitions that should change are skipped".into())
         } else {

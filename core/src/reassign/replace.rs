@@ -20,7 +20,10 @@ use crate::{
 impl<'a> Planner<'a> {
     /// Replaces, adds or removes the replicas that the goal requires.
     pub(super) fn replace(&mut self, goal: &Goal) -> Result<(), Error> {
+        let is_lowered =
+            |now: &PartitionState| matches!(goal, Goal::ReplicationFactor(it) if *it < now.target_count());
         let mut partitions = self.partitions(Access::Allowed);
+        partitions.retain(|(_, now)| !(self.limits.only_raises && is_lowered(now)));
         if self.limits.bound_moves() {
             partitions.sort_by_cached_key(|(topic, now)| self.urgency(topic, now));
         }
@@ -29,8 +32,7 @@ impl<'a> Planner<'a> {
         }
         for (topic, now) in self.partitions(Access::Internal) {
             // Nobody who lowers the factor of all topics wants fewer copies of the groups' offsets.
-            let is_lowered = matches!(goal, Goal::ReplicationFactor(it) if *it < now.target().len());
-            let is_met = is_lowered || Needs::new(self.judge, goal, topic, now)?.is_met();
+            let is_met = is_lowered(now) || Needs::new(self.judge, goal, topic, now)?.is_met();
             self.obstacles.internal += u64::from(!is_met);
         }
         self.place();

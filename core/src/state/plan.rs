@@ -181,20 +181,27 @@ pub(crate) fn sort_rows(rows: &mut [Row<'_>]) {
 
 /// Rows that serialise as the plan that `kafka-reassign-partitions` prints: sorted by topic and partition, with "any" for
 /// each log directory that is not known.
-pub(crate) struct PrintedPlan<'a>(Vec<Row<'a>>);
+pub(crate) struct PrintedPlan<'a> {
+    rows: Vec<Row<'a>>,
+    origin: Option<PlanOrigin>,
+}
 
 impl<'a> PrintedPlan<'a> {
     pub(crate) fn new(rows: impl IntoIterator<Item = Row<'a>>) -> Self {
         let mut rows: Vec<Row<'_>> = rows.into_iter().collect();
         sort_rows(&mut rows);
-        Self(rows)
+        Self { rows, origin: None }
+    }
+
+    pub(crate) fn with_origin(self, origin: Option<PlanOrigin>) -> Self {
+        Self { origin, ..self }
     }
 }
 
 impl Serialize for PrintedPlan<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        PlanData { version: 1, partitions: PrintedRows(&self.0), podstripe_origin: None }
-            .serialize(serializer)
+        let podstripe_origin = self.origin.as_ref().map(|origin| origin.0.as_str());
+        PlanData { version: 1, partitions: PrintedRows(&self.rows), podstripe_origin }.serialize(serializer)
     }
 }
 

@@ -1,9 +1,9 @@
-//! What a plan that podstripe has made remembers: its starting state, its goal and its throttle.
+//! What a plan that podstripe has made remembers: its starting state, its goal, its throttle and its first error.
 //!
 //! It is one short text beside the partitions. So it survives copying and JSON in every language, costs little to pass
 //! between them, and leaves the rows as Kafka's tools expect them.
 
-use alloc::{borrow::Cow, string::String, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, format, string::String, sync::Arc, vec::Vec};
 use serde::{Deserialize, Serialize};
 
 use super::{ClusterState, PlacementDetails, Plan, PlanGoal, PlanOrigin, Start};
@@ -11,16 +11,24 @@ use crate::{
     error::{Error, ErrorCode},
     sorted_map::SortedMap,
     sorting::OrderBy as _,
+    value::{ToJson as _, Value},
 };
 
 /// The field of a plan that holds its origin.
 pub(crate) const PLAN_ORIGIN: &str = "podstripeOrigin";
 const VERSION: u8 = 1;
+/// The start of an origin that has an error. That comes first, so that no other origin has to be parsed to tell.
+const ERROR: &str = r#"{"error":"#;
+/// An origin that remembers nothing else.
+const EMPTY: &str = r#"{"version":1,"from":[]}"#;
 
 /// Changing these types changes the format.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Stored {
+    /// Only [`PlanOrigin::with_error`] writes this.
+    #[serde(default, skip_serializing, rename = "error")]
+    _error: Option<String>,
     version: u8,
     #[serde(skip_serializing_if = "Option::is_none")]
     cluster_id: Option<String>,
@@ -69,6 +77,7 @@ impl PlanOrigin {
             from.push(StoredTopic { name, id, rows });
         }
         let stored = Stored {
+            _error: None,
             version: VERSION,
             cluster_id: context.cluster_id.map(Into::into),
             goal: goal.clone(),
@@ -91,6 +100,25 @@ impl PlanOrigin {
             throttle: details.throttle,
         };
         Self::new(&start, &details.goal, &context)
+    }
+
+    /// Returns an origin that also has the first error of its result, which keeps the plan from being exported.
+    pub(crate) fn with_error(origin: Option<&Self>, error: &str) -> Self {
+        let rest = origin.map_or(EMPTY, |it| &it.0).get(1..).unwrap_or_default();
+        Self(format!("{ERROR}{},{rest}", error.to_json()))
+    }
+
+    /// Returns the error, if there is one.
+    pub(crate) fn error(&self) -> Option<String> {
+        let stored = self.0.starts_with(ERROR).then(|| Value::from_json(PLAN_ORIGIN, &self.0).ok())??;
+        stored.text_at("error").map(Into::into)
+    }
+
+    /// Returns the origin without its error, or `None` if nothing else is left.
+    pub(crate) fn without_error(self) -> Option<Self> {
+        let Some(error) = self.error() else { return Some(self) };
+        let rest = format!("{{{}", self.0.get(ERROR.len() + error.to_json().len() + 1..)?);
+        (rest != EMPTY).then_some(Self(rest))
     }
 
     fn details(&self) -> Result<PlacementDetails, Error> {

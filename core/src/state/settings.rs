@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 use serde::Serialize;
 
 use super::{
-    ClusterState, Marks, Published,
+    ClusterState, Marks, Published, missing,
     rule_data::{as_rules, rules_text},
 };
 use crate::{
@@ -38,6 +38,9 @@ pub struct Settings {
     /// The brokers that lead only if no other replica can, besides those in `published`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub demoted: Vec<BrokerId>,
+    /// The brokers that `addBrokers` has added, so that planners use them without asking.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub new_brokers: Vec<BrokerId>,
 }
 
 impl Settings {
@@ -70,6 +73,7 @@ impl Settings {
         self.rack_aware = later.rack_aware.or(self.rack_aware);
         self.min_insync_replicas = later.min_insync_replicas.or(self.min_insync_replicas);
         self.add_marks(&later.own_marks());
+        self.new_brokers.extend(missing(&later.new_brokers, &self.new_brokers));
         if later.has_rules() {
             self.rules = later.rules;
         }

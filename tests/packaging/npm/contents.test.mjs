@@ -17,7 +17,6 @@ const COMMON = [
   "deprecated.js",
   "derivations.js",
   "error.js",
-  "export-warning.js",
   "fields.js",
   "index.d.ts",
   "index.js",

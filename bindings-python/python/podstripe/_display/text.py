@@ -48,7 +48,6 @@ def placement_repr(placed: _native.Placement) -> str:
     parts: dict[str, list[str]] = {
         "failed": [repr(name) for name in placed.errors],
         "findings": found,
-        "warnings": list(dict.fromkeys(it.code for it in placed.warnings if it.code not in found)),
     }
     if any(topic.partition_bytes for topic in placed.topics.values()):
         # Otherwise, "fine" would suggest that the stated size fits.

@@ -3,7 +3,7 @@
 | | exit code | standard error |
 |---|---|---|
 | done | 0 | warnings, if standard output is for a program |
-| differences, findings or strays | 1 | the same |
+| an error or a warning, or a refused export | 1 | the same |
 | bad input: options, files, what the core refuses | 2 | one line; with `--json` a JSON object |
 | the probe is inconclusive | 3 | nothing |
 | standard output cannot be written | 74 | one line |
@@ -17,11 +17,14 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from typing import TYPE_CHECKING
 
 from .. import InternalError, PlacementError
+
+if TYPE_CHECKING:
+    from .. import Finding
 
 FOUND = 1
 BAD_INPUT = 2
@@ -83,7 +86,7 @@ FIELD_NAME = re.compile(rf"(?<!\S){NAME_MARK}(\w+)(?![\w.:\[])")
 
 CURES = {
     "EMPTY_METADATA": "pass --allow-empty-metadata to allow this",
-    "RACKS_UNKNOWN": "pass --racks FILE, or --disable-rack-aware to place without racks",
+    "RACKS_UNKNOWN": "pass --racks FILE, or --disable-rack-aware to go without racks",
 }
 """The options that resolve an error."""
 
@@ -113,16 +116,11 @@ def only_one_of(given: Mapping[str, bool]) -> str | None:
     return names[0] if names else None
 
 
-def exit_code(answer: object, fail_on: str, *, found: bool = False, accepted: Collection[str] = ()) -> int:
-    """1 if there is a finding as severe as that, or more. `found` stands for a warning, and findings whose codes are
-    `accepted` do not count."""
+def exit_code(findings: Iterable[Finding], fail_on: str, ignored: Collection[str] = ()) -> int:
+    """Returns 1 if a finding is as severe as `fail_on`, unless its code or that of its cause is ignored."""
     failing = {"error": ("error",), "warning": ("error", "warning"), "never": ()}[fail_on]
-    counts = Counter(getattr(answer, "counts", {}))
-    counts["warning"] += found
-    if accepted:
-        findings = getattr(answer, "findings", ())
-        counts -= Counter(finding.severity for finding in findings if finding.code in accepted)
-    return FOUND if any(counts[severity] for severity in failing) else 0
+    counted = (it for it in findings if it.code not in ignored and it.cause not in ignored)
+    return FOUND if any(it.severity in failing for it in counted) else 0
 
 
 @contextmanager

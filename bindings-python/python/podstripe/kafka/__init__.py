@@ -178,12 +178,15 @@ def load(
     *,
     retry_for: float = 0,
     consumer: ConfluentConsumer | None = None,
-    all_configs: bool = False,
+    all_configs: bool = True,
     measure_writes: float | None = None,
     progress: Callable[[str], None] | None = None,
     **options: Any,
 ) -> Cluster:
-    """Reads a cluster as `read` does, and loads it. `options` are those of `podstripe.load`, such as `pods`."""
+    """Reads a cluster as `read` does, and loads it. `options` are those of `podstripe.load`, such as `pods`.
+
+    It reads every config, so that `place` can compare a topics file. With many topics, `all_configs=False` is faster.
+    """
     from .._calls import load as load_snapshot
 
     snapshot = read(

@@ -25,7 +25,7 @@ const TROUBLES: [FindingCode; 3] =
 impl Audit {
     /// Writes the overview, once the findings and causes are complete.
     pub(crate) fn summarize(&mut self, rates: Option<&WriteRates>) {
-        let mut lines = OverviewLine::input_doubts(&self.notes);
+        let mut lines = Vec::new();
         lines.extend([
             self.availability(),
             self.disk_line(),

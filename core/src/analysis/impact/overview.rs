@@ -39,8 +39,7 @@ impl Impact {
             0 => "the plan copies nothing between brokers".into(),
             count => format!("the plan copies {}", count_of("replica", count)),
         };
-        let mut lines: Vec<_> = lines.into_iter().flatten().collect();
-        lines.extend(OverviewLine::input_doubts(&self.notes));
+        let lines: Vec<_> = lines.into_iter().flatten().collect();
         self.overview =
             Overview::new(problems.verdict(&subject, &lines), lines, self.not_checked.clone(), problems);
     }

@@ -4,11 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::units::size_text;
-use crate::{
-    analysis::Severity,
-    findings::{Finding, FindingCode},
-    value::Decimal,
-};
+use crate::{analysis::Severity, value::Decimal};
 
 /// One line of an overview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -32,18 +28,6 @@ impl OverviewLine {
         Self { label, text: text.into(), severity: None, bytes: None }
     }
 
-    /// Returns a line for each note that can make the rest of an overview wrong.
-    pub(crate) fn input_doubts(notes: &[Finding]) -> Vec<Self> {
-        let mut lines = Vec::new();
-        for code in [FindingCode::InputsConflict, FindingCode::PartitionsMissing, FindingCode::ChangeRejected]
-        {
-            for note in notes.iter().filter(|note| note.code == code) {
-                lines.push(Self::new("input", &note.message).marked(Some(Severity::Info)));
-            }
-        }
-        lines
-    }
-
     /// Sets the attention that the figure needs.
     pub(crate) fn marked(self, severity: Option<Severity>) -> Self {
         Self { severity, ..self }
@@ -62,7 +46,6 @@ impl OverviewLine {
         match self.label {
             "broker failure" => "broker failure tolerance",
             "rack failure" => "rack failure tolerance",
-            "input" => "the input",
             "no spare" => "no spare broker",
             "quorum" => "controller quorum",
             label => label,

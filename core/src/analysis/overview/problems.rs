@@ -3,11 +3,17 @@
 use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{line::OverviewLine, text::one_line};
+use super::{
+    line::OverviewLine,
+    text::{one_line, shortened},
+};
 use crate::{
     analysis::{Cause, Finding, FindingCode, Severity},
     error::count_of,
 };
+
+/// The most that a headline quotes of a problem.
+const MAX_HEADLINE_BYTES: usize = 70;
 
 /// All findings with one cause, in one sentence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -63,7 +69,8 @@ impl<'a> Problems<'a> {
         groups
     }
 
-    /// Counts the errors and warnings, as in `1 problem that causes 212 warnings`. Returns `None` if there are none.
+    /// Counts the errors and warnings and names the worst, as in `1 problem that causes 212 warnings (broker 3 is down)`.
+    /// Returns `None` if there are none.
     pub(crate) fn count(self) -> Option<String> {
         let count = |severity| self.findings.iter().filter(|it| it.severity == severity).count();
         let errors = count(Severity::Error);
@@ -74,12 +81,17 @@ impl<'a> Problems<'a> {
             (0, _) => count_of("warning", warnings),
             _ => format!("{} and {}", count_of("error", errors), count_of("warning", warnings)),
         };
-        let causes = self.groups().iter().filter(|it| it.first.severity > Severity::Info).count();
+        let groups = self.groups();
+        let causes = groups.iter().filter(|it| it.first.is_problem()).count();
+        let worst = self.message(groups.first()?);
+        // What follows a semicolon is advice or detail.
+        let worst = shortened(worst.split("; ").next().unwrap_or_default(), MAX_HEADLINE_BYTES);
+        let worst = if causes == 1 { worst } else { format!("worst: {worst}") };
         Some(if causes < errors + warnings {
             let cause = if causes == 1 { "causes" } else { "cause" };
-            format!("{} that {cause} {text}", count_of("problem", causes))
+            format!("{} that {cause} {text} ({worst})", count_of("problem", causes))
         } else {
-            text
+            format!("{text} ({worst})")
         })
     }
 
@@ -106,17 +118,20 @@ impl<'a> Problems<'a> {
         self.groups().iter().map(|group| self.risk(group)).collect()
     }
 
-    fn risk(self, group: &Group<'_>) -> OverviewRisk {
-        let finding = group.first;
-        let cause = self.causes.iter().find(|it| Some(it.code) == finding.cause);
-        let message = match cause {
-            Some(cause) => one_line(&cause.message),
-            None if group.count > 1 => {
-                format!("{} (and {} more)", one_line(&finding.message), group.count - 1)
-            }
-            None => one_line(&finding.message),
-        };
+    fn cause(self, group: &Group<'_>) -> Option<&'a Cause> {
+        self.causes.iter().find(|it| Some(it.code) == group.first.cause)
+    }
+
+    fn message(self, group: &Group<'a>) -> &'a str {
+        self.cause(group).map_or(&group.first.message, |cause| &cause.message)
+    }
+
+    fn risk(self, group: &Group<'a>) -> OverviewRisk {
+        let (cause, mut message) = (self.cause(group), one_line(self.message(group)));
+        if cause.is_none() && group.count > 1 {
+            message = format!("{message} (and {} more)", group.count - 1);
+        }
         let advice = cause.and_then(|it| it.advice).map(one_line);
-        OverviewRisk { code: group.code, severity: finding.severity, message, advice }
+        OverviewRisk { code: group.code, severity: group.first.severity, message, advice }
     }
 }

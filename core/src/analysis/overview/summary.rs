@@ -95,7 +95,10 @@ impl Overview {
 
     /// Returns the remarks for these notes.
     pub(crate) fn note_lines(notes: &[Finding]) -> Vec<String> {
-        notes.iter().map(|note| format!("note: {}", note.message)).collect()
+        notes
+            .iter()
+            .map(|note| format!("{}: {}", if note.is_problem() { "warning" } else { "note" }, note.message))
+            .collect()
     }
 }
 

@@ -25,6 +25,15 @@ pub(super) fn one_line(text: &str) -> String {
     line
 }
 
+/// Returns a text, or as many of its words as fit into `bytes`.
+pub(super) fn shortened(text: &str, bytes: usize) -> String {
+    let end = text.match_indices(' ').map(|(at, _)| at).take_while(|at| *at <= bytes).last();
+    match end.filter(|_| text.len() > bytes).and_then(|end| text.get(..end)) {
+        Some(start) => format!("{}...", start.trim_end_matches([',', ':'])),
+        None => text.into(),
+    }
+}
+
 /// Joins as many of `lines` as fit above `last`. That is never omitted, because it says what is unknown.
 pub(super) fn one_screen(lines: &[String], last: &[String]) -> String {
     let mut bytes = OMISSION_BYTES + last.iter().map(|line| line.len() + 1).sum::<usize>();

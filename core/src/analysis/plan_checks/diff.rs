@@ -23,6 +23,7 @@ use serde::Serialize;
 use crate::{
     analysis::{BrokerIndex, DirectoryMove, DirectoryMoves, Finding, Overview},
     cluster::BrokerId,
+    findings::Verdict,
     sorting::OrderBy as _,
     state::{Row, missing},
     value::brief,
@@ -67,12 +68,14 @@ pub struct Diff {
     pub partitions: Vec<PartitionChange>,
     /// The load on each broker before and after, sorted by id.
     pub brokers: Vec<BrokerChange>,
-    /// Problems that prevent reaching the second assignment. Empty unless brokers are given.
+    /// That the assignments differ, the doubts about the input, and with brokers, what prevents reaching the second one.
     pub findings: Vec<Finding>,
     /// Notes about the input.
     pub notes: Vec<Finding>,
     /// The differences in words.
     pub overview: Overview,
+    /// `"fine"` if no finding is an error or a warning, and so if the assignments are the same.
+    pub verdict: Verdict,
 }
 
 /// Change counts across all partitions.

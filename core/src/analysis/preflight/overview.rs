@@ -21,7 +21,6 @@ impl Preflight {
             lines.extend(self.even_line());
         }
         lines.extend(self.disk_line());
-        lines.extend(OverviewLine::input_doubts(&self.notes));
         let problems = Problems { findings: &self.findings, causes: &[] };
         let rules = if self.not_checked.contains(&NotChecked::ISOLATION) {
             "without a rule"

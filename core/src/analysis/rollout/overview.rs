@@ -29,7 +29,6 @@ impl Rollout {
         lines.extend(self.leader_canary.as_ref().map(LeaderCanary::line));
         lines.extend(self.order_line());
         self.add_step_lines(&mut lines);
-        lines.extend(OverviewLine::input_doubts(&self.notes));
         let problems = Problems { findings: &self.findings, causes: &[] };
         self.overview = Overview::new(problems.after(subject), lines, self.not_checked.clone(), problems);
     }

@@ -6,10 +6,12 @@ use super::report::Strays;
 use crate::{
     analysis::{Overview, OverviewLine, Severity, size_text},
     error::count_of,
+    findings::{Finding, FindingCode, Verdict, take_doubts},
+    state::MovedState,
 };
 
 impl Strays {
-    /// Writes the overview, once the notes are complete.
+    /// Writes the findings and the overview, once the notes are complete.
     pub(crate) fn summarize(&mut self) {
         let mut lines = Vec::new();
         for (label, noun, count, what) in [
@@ -36,5 +38,13 @@ impl Strays {
             "no stray replicas among the logs that could be checked".into()
         };
         self.overview = Overview::with_notes(headline, lines, Vec::new(), &self.notes);
+        self.findings = take_doubts(&mut self.notes);
+        let renamed = self.already_moved.iter().filter(|log| log.state == Some(MovedState::StrayDir));
+        let count = self.strays.len() + renamed.count();
+        if count > 0 {
+            let message = format!("the disks hold {}", count_of("stray log", count));
+            self.findings.insert(0, Finding::warning(FindingCode::StrayLogs, message));
+        }
+        self.verdict = Verdict::of(&self.findings);
     }
 }

@@ -34,6 +34,7 @@ use crate::{
     analysis::{Overview, place_of},
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
+    findings::Verdict,
     findings::{Finding, FindingCode},
     sorting::OrderBy as _,
     state::{ClusterState, DiskLog, Disks, IdOnDisk, MovedState, TopicId, TopicState, UnscannedDir},
@@ -119,6 +120,10 @@ pub struct Strays {
     pub notes: Vec<Finding>,
     /// The result in words.
     pub overview: Overview,
+    /// `"fine"` if no finding is an error or a warning.
+    pub verdict: Verdict,
+    /// That there are stray logs, including those that a broker has renamed, and the doubts about the input.
+    pub findings: Vec<Finding>,
 }
 
 /// Whether the metadata shows every topic of the cluster.

@@ -59,7 +59,10 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
     pub fn audit(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let mut audit = self.inspect(options)?;
-        audit.notes.extend(self.unlisted_brokers_in_sync());
+        (audit.verdict, audit.counts) = InputFindings::default()
+            .with(self.unlisted_brokers_in_sync())
+            .explained_in(&mut audit.causes)
+            .add_to(&mut audit.findings);
         self.verify_remedies(&mut audit, options);
         audit.summarize(self.write_rates());
         let brokers = audit.load.iter().map(|it| it.broker).collect();

@@ -12,6 +12,7 @@ use crate::{
         declared::{Declared, Signature, fields},
         inputs::{details_of_input, half_from},
     },
+    api::{placement::export::check_export_of_text, request::parts},
     cluster::BrokerId,
     error::Error,
     findings::{Finding, FindingCode},
@@ -146,7 +147,7 @@ const CONVERT_FIELDS: &[Declared] = fields! {
 
 pub(crate) const CONVERT: Signature = Signature {
     what: "a convert request",
-    groups: &[PARSE_FIELDS, CONVERT_FIELDS],
+    groups: &[PARSE_FIELDS, CONVERT_FIELDS, parts::EXPORT],
     required: &["text", "to"],
 };
 
@@ -160,13 +161,15 @@ pub struct ConvertRequest<'a> {
     pub to: Format,
     /// The only topic to write, or the topic name for an input that has none.
     pub topic: Option<&'a str>,
+    /// Whether to convert a result although it has an error, or although the format leaves out its configs.
+    pub allow_errors: bool,
 }
 
 impl<'a> ConvertRequest<'a> {
     /// Creates a request to convert an input to another format.
     #[must_use]
     pub const fn new(from: ParseRequest<'a>, to: Format) -> Self {
-        Self { from, to, topic: None }
+        Self { from, to, topic: None, allow_errors: false }
     }
 
     setter!(const fn with_topic, topic: Some(&'a str));
@@ -181,7 +184,12 @@ impl<'a> ConvertRequest<'a> {
             let writable: Vec<(&str, Format)> = Format::writable().collect();
             let to = object.required("to", "the name of a format")?.choice(&writable)?;
             object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
-            Ok(Self { from: ParseRequest::read(&object, request)?, to, topic: request.text_at("topic") })
+            Ok(Self {
+                from: ParseRequest::read(&object, request)?,
+                to,
+                topic: request.text_at("topic"),
+                allow_errors: object.flag_or("allowErrors", false)?,
+            })
         })
     }
 }
@@ -192,6 +200,9 @@ impl<'a> ConvertRequest<'a> {
 /// Returns the errors of [`read_document`](crate::formats::read_document), [`Content::of_topics`] and [`Content::write`].
 pub fn convert(request: &ConvertRequest<'_>) -> Result<String, Error> {
     let mut content = parse(&request.from)?.content;
+    if !request.allow_errors {
+        check_export_of_text(request.from.text, &|other| request.topic.is_some_and(|name| name != other))?;
+    }
     if let Some(topic) = request.topic {
         let only = TopicFilter { topics: Some([topic.into()].into()), internal: true };
         content = content.of_topics("topic", &only)?;

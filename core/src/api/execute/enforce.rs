@@ -164,7 +164,7 @@ impl ClusterModel<'_> {
             broker.cordoned |= avoided.contains(&broker.id);
         }
         model.cluster.cluster = Cluster::new(brokers)?;
-        let mut task = model.task(Goal::Isolate, &options.partial(true).require_racks(true))?;
+        let mut task = model.task(Goal::Isolate, &options.partial(true))?;
         task.is_unattended = true;
         model.run(&task)
     }

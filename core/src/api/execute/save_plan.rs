@@ -9,15 +9,18 @@ use crate::{
             cluster::ClusterModel,
             options::{Options, Reading},
         },
+        placement::export::check_export_of_text,
         request::{
             declared::{Declared, Signature, fields},
+            inputs::error_in,
             object::missing,
             parts,
         },
     },
     error::Error,
     execute::{ApplyJournal, SavedPlan},
-    state::{ClusterState, PlacementDetails, Plan},
+    planning::export::refuse_error,
+    state::{ClusterState, PlacementDetails, Plan, PlanOrigin},
     value::{ToJson as _, Top, Value},
 };
 
@@ -27,7 +30,8 @@ use crate::{
 /// plan starts from the assignment that the planner saw, even if `current` has another.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST` or a format error, with the field path; `UNKNOWN_TOPIC_OR_PARTITION`.
+/// Returns `INVALID_REQUEST` or a format error, with the field path; `UNKNOWN_TOPIC_OR_PARTITION`;
+/// `EXPORT_REFUSED` for a plan with an error.
 pub fn save_plan(request: &Value) -> Result<String, Error> {
     ClusterModel::default().save_plan_from(request)
 }
@@ -48,12 +52,22 @@ const FIELDS: &[Declared] = fields! {
     plan: "savedPlan",
 };
 
-pub(crate) const SIGNATURE: Signature =
-    Signature { what: "a savePlan request", groups: &[FIELDS, parts::CURRENT], required: &["plan"] };
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a savePlan request",
+    groups: &[FIELDS, parts::CURRENT, parts::EXPORT],
+    required: &["plan"],
+};
 
 impl Options for SavedPlan {
     fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
-        saved_plan_from(&reading.object.required("plan", "a plan")?)
+        let field = reading.object.required("plan", "a plan")?;
+        let saved = saved_plan_from(&field)?;
+        match field.value() {
+            _ if reading.object.flag_or("allowErrors", false)? => {}
+            Value::Text(text) => check_export_of_text(text, &|_| true)?,
+            result => refuse_error(error_in(result).as_deref())?,
+        }
+        Ok(saved)
     }
 }
 
@@ -61,8 +75,10 @@ impl ClusterModel<'_> {
     /// Returns a plan with its starting state as JSON, so that `apply` can detect that it is stale.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` without topics or for an invalid plan; `UNKNOWN_TOPIC_OR_PARTITION`.
+    /// Returns `INVALID_REQUEST` without topics or for an invalid plan; `UNKNOWN_TOPIC_OR_PARTITION`;
+    /// `EXPORT_REFUSED` for a plan with an error.
     pub fn save_plan(&self, plan: &Plan) -> Result<String, Error> {
+        refuse_error(plan.origin.as_ref().and_then(PlanOrigin::error).as_deref())?;
         Ok(self.with_starting_state(SavedPlan::new(plan.clone())?)?.to_json())
     }
 
@@ -71,6 +87,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns the errors of [`save_plan`](Self::save_plan) and [`SavedPlan::with_details`].
     pub fn save_plan_with(&self, plan: &Plan, details: &PlacementDetails) -> Result<String, Error> {
+        refuse_error(plan.origin.as_ref().and_then(PlanOrigin::error).as_deref())?;
         let plan = if details.is_creation {
             SavedPlan::creating(plan.clone())
         } else {

@@ -76,6 +76,7 @@ impl<'a> ClusterModel<'a> {
             has_brokers,
             published: settings.published,
             min_isr: settings.min_insync_replicas,
+            new_brokers: settings.new_brokers,
             kafka_version,
             details: Arc::new(snapshot),
             topics,

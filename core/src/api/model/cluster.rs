@@ -7,7 +7,7 @@ use crate::{
     api::request::object::missing,
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode},
-    findings::Finding,
+    findings::{Finding, FindingCode},
     formats::{Readers, missing_part, nothing, refused},
     placement::{IsolationRule, IsolationRules},
     planning::ruled_cluster::RuledCluster,
@@ -69,6 +69,8 @@ pub struct ClusterModel<'a> {
     pub(crate) details: Arc<Snapshot>,
     pub(super) kafka_version: Option<KafkaVersion>,
     pub(crate) min_isr: Option<u32>,
+    /// The brokers that a what-if has added.
+    pub(crate) new_brokers: Vec<BrokerId>,
     pub(crate) scope: Scope,
     pub(crate) notes: PartNotes,
     /// Notes that every result lists, such as those about a plan.
@@ -100,6 +102,7 @@ impl<'a> ClusterModel<'a> {
             details: Arc::default(),
             kafka_version: None,
             min_isr: None,
+            new_brokers: Vec::new(),
             scope: Scope::default(),
             notes: PartNotes::default(),
             other_notes: Vec::new(),
@@ -193,6 +196,7 @@ impl<'a> ClusterModel<'a> {
         Settings {
             retiring,
             demoted,
+            new_brokers: self.new_brokers.clone(),
             rules: self.cluster.rules.clone(),
             rack_aware: (!self.cluster.rack_aware).then_some(false),
             min_insync_replicas: self.min_isr,
@@ -246,6 +250,7 @@ impl<'a> ClusterModel<'a> {
             has_brokers: self.has_brokers,
             kafka_version: self.kafka_version,
             min_isr: self.min_isr,
+            new_brokers: self.new_brokers.clone(),
             scope: self.scope,
             readers: self.readers,
         }
@@ -320,6 +325,18 @@ impl<'a> ClusterModel<'a> {
     pub(crate) fn ruled_brokers(&self) -> Result<&RuledCluster, Error> {
         let cluster = self.listed_brokers()?;
         (!self.brokers().is_empty()).then_some(cluster).ok_or_else(|| nothing("brokers", "broker"))
+    }
+
+    /// Rejects a call that chooses brokers, if the cluster may have a rule that was not read and none is given.
+    pub(crate) fn check_rule_is_known(&self) -> Result<(), Error> {
+        let notes = if self.rules().is_empty() { self.notes_on(&[]) } else { Vec::new() };
+        let is_waived = notes.iter().any(|note| note.code == FindingCode::RuleReplaced);
+        let Some(note) = notes.iter().find(|note| note.code == FindingCode::RuleUnknown && !is_waived) else {
+            return Ok(());
+        };
+        let message =
+            format_args!("{}. If the cluster has no rule, give a canary interval of 0", note.message);
+        Err(Error::new(ErrorCode::RuleUnknown, message))
     }
 
     /// Returns the error for a part that a call needs.

@@ -124,6 +124,7 @@ impl ClusterModel<'_> {
             }
             self.sizes = Some(Arc::new(sizes));
         }
+        self.new_brokers.extend(added.iter().map(|broker| broker.id));
         let is_sorted = self.brokers().is_sorted_by_key(|broker| broker.id);
         let mut brokers = [self.brokers().to_vec(), added].concat();
         // Kafka's placer depends on the order, so an unsorted list keeps its own.

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use super::{
     flat::FlatPlacement,
     place_options::{ADD_PARTITIONS, PLACE, PlaceOptions},
-    placers::Placers,
+    placers::{Placers, move_from_lead},
     prepared::{Asked, Prepared, needs_model},
     wanted::{NewTopic, Wanted, growth, partition_count},
 };
@@ -14,6 +14,7 @@ use crate::{
     api::{model::cluster::ClusterModel, plan_checks::validate::Validation, request::place::partitions_in},
     cluster::Cluster,
     error::{Error, ErrorCode},
+    findings::FindingCode,
     formats::{expected_bytes_in, is_cluster, refused, topic_name},
     planning::place::{
         balanced::{Loaded, place_balanced},
@@ -22,7 +23,6 @@ use crate::{
         request::{Partitions, PlaceRequest},
         result::Placement,
         run::{place, place_beside},
-        warning::WarningKind,
     },
     state::{ClusterState, NO_SIZES},
     value::Value,
@@ -48,7 +48,7 @@ impl PlaceRequest {
     /// lists are errors, because this type cannot hold them; use [`place_input`].
     pub fn from_input(value: &Value) -> Result<Self, Error> {
         let base = ClusterModel::default();
-        let Prepared { request, fitted, .. } = match base.read_placement(&PLACE, value)? {
+        let Prepared { request, fitted, .. } = match base.read_placement(&PLACE, value, Placers::CURRENT)? {
             Asked::Plain(request) => return Ok(request),
             Asked::OnCluster(asked) => asked.0.prepare(&asked.1)?.for_kafka(&asked.1, "this request")?,
         };
@@ -76,7 +76,8 @@ impl ClusterModel<'_> {
     }
 
     fn place_using(&self, options: &PlaceOptions, placers: Placers) -> Result<Placement, Error> {
-        let Prepared { request, fitted, manual, unplaceable } = self.prepare_using(options, placers)?;
+        let Prepared { request, fitted, manual, unplaceable, unfit_leaders } =
+            self.prepare_using(options, placers)?;
         let placed = if options.balance {
             self.balanced(&request, &manual, &fitted.topics, options, placers)
         } else {
@@ -97,6 +98,9 @@ impl ClusterModel<'_> {
         }
         for (answer, topic) in placement.topics.iter_mut().zip(fitted.topics) {
             let Ok(placed) = &mut answer.outcome else { continue };
+            if !placed.manual {
+                move_from_lead(&mut placed.assignment, &unfit_leaders);
+            }
             let start = placed.assignment.start() as usize;
             let existing = self
                 .topic(&answer.name)
@@ -108,9 +112,11 @@ impl ClusterModel<'_> {
         }
         placement.existing = options.is_desired_state().then_some(fitted.comparison.existing);
         placement.notes = fitted.notes;
-        // The selection may have left out the only pod that has a rule.
-        placement.warnings.retain(|it| it.kind != WarningKind::PodsWithoutRule || self.rules().is_empty());
-        placement.warnings.splice(..0, fitted.warnings);
+        placement.edit_findings(|findings| {
+            // The selection may have left out the only pod that has a rule.
+            findings.retain(|it| it.code != FindingCode::PodsWithoutRule || self.rules().is_empty());
+            findings.splice(..0, fitted.findings);
+        });
         placement.cluster_id.clone_from(&self.details.cluster_id);
         placement.shows_check = true;
         placement.max_disk_percent = options.max_disk_percent;
@@ -162,7 +168,8 @@ impl ClusterModel<'_> {
             || self.published.is_some()
             || !self.cluster.marks.is_empty()
             || !self.details.unknown.is_empty()
-            || !placement.notes.is_empty();
+            || !placement.notes.is_empty()
+            || !self.notes_on(&[]).is_empty();
         let has_options = options.balance
             || options.allow_protected_growth
             || !options.selection().is_all()
@@ -236,7 +243,7 @@ impl ClusterModel<'_> {
         placers: Placers,
     ) -> Result<Placement, Error> {
         if name != "addPartitions" {
-            return match self.read_placement(&PLACE, request)? {
+            return match self.read_placement(&PLACE, request, placers)? {
                 Asked::Plain(request) => place(&request),
                 Asked::OnCluster(asked) => {
                     let (model, options) = &*asked;

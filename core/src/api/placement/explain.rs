@@ -2,6 +2,7 @@
 
 use super::{
     place_options::{EXPLAIN, PlaceOptions},
+    placers::Placers,
     prepared::{Asked, Prepared},
     wanted::Fitted,
 };
@@ -32,7 +33,7 @@ impl ClusterModel<'_> {
     }
 
     fn read_explain(&self, request: &Value) -> Result<(ExplainRequest, Fitted), Error> {
-        let (explain, fitted) = match self.read_placement(&EXPLAIN, request)? {
+        let (explain, fitted) = match self.read_placement(&EXPLAIN, request, Placers::CURRENT)? {
             Asked::Plain(request) => (ExplainRequest::new(request), Fitted::default()),
             Asked::OnCluster(asked) => asked.0.prepare_explain(&asked.1)?,
         };
@@ -44,7 +45,8 @@ impl ClusterModel<'_> {
             self.prepare(options)?.for_kafka(options, "explain")?;
         if !manual.is_empty() {
             // Only the check of a placement finds the harm in a topic's own lists.
-            fitted.warnings = self.place(&PlaceOptions { best_of: None, ..options.clone() })?.warnings;
+            fitted.findings =
+                self.place(&PlaceOptions { best_of: None, ..options.clone() })?.findings().to_vec();
         }
         Ok((ExplainRequest { manual, ..ExplainRequest::new(request) }, fitted))
     }
@@ -54,9 +56,9 @@ fn explained(request: &ExplainRequest, fitted: Fitted) -> Result<Explanation, Er
     let mut explanation = explain(request)?;
     if !request.manual.is_empty() {
         // Those of the checked placement include the placer's.
-        explanation.warnings.clear();
+        explanation.findings.clear();
     }
-    explanation.warnings.splice(..0, fitted.warnings);
+    explanation.findings.splice(..0, fitted.findings);
     explanation.notes = fitted.notes;
     explanation.summarize();
     Ok(explanation)

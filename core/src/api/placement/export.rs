@@ -6,27 +6,30 @@
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    api::request::inputs::check_not_withheld,
+    api::request::inputs::{check_not_withheld, error_in},
     error::Error,
     formats::{
-        self, check_rows, details_from, origin_from, placed_client_call, placed_rows, plan_from,
+        self, SAVED_PLAN, check_rows, details_from, origin_from, placed_client_call, placed_rows, plan_from,
         rows_of_topic, topic_name,
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
-    planning::place::result::whole_assignment,
-    state::{PLAN_ORIGIN, Plan},
+    planning::{
+        export::{refuse_error, refuse_loss},
+        place::result::whole_assignment,
+    },
+    state::{PLAN_ORIGIN, Plan, PlanOrigin},
     value::{ToJson as _, Top, Value},
 };
 
 /// Formats the topics of a placement, `{"topics": [{"name", "startPartition", "replicas"}]}`, or the partitions of a
 /// plan, `{"partitions": [{"topic", "partition", "replicas"}]}`, as a plan for `kafka-reassign-partitions`: see
 /// [`formats::reassignment_json`]. The replicas of a topic may be a flat list, as from `placeFlat`, if
-/// `replicationFactor` is set. Topics that failed are left out. A planner's plan keeps its origin.
+/// `replicationFactor` is set. A planner's plan keeps its origin.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST`, with the field path.
-pub fn reassignment_json(placement: &Value) -> Result<String, Error> {
-    let plan = planned(placement)?;
+/// Returns `INVALID_REQUEST`, with the field path; `EXPORT_REFUSED`, unless the options have `allowErrors`.
+pub fn reassignment_json(placement: &Value, options: &Value) -> Result<String, Error> {
+    let plan = exported(placement, options, &|_| false)?;
     let text = formats::reassignment_json(plan.rows());
     Ok(match (text.strip_suffix('}'), &plan.origin) {
         (Some(fields), Some(origin)) => format!("{fields},\"{PLAN_ORIGIN}\":{}}}", origin.0.to_json()),
@@ -37,23 +40,23 @@ pub fn reassignment_json(placement: &Value) -> Result<String, Error> {
 /// Formats a placement or plan as plans appear in results, omitting unknown log directories.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST`, with the field path.
-pub fn plan_json(placement: &Value) -> Result<String, Error> {
-    Ok(planned(placement)?.to_json())
+/// Returns `INVALID_REQUEST`, with the field path; `EXPORT_REFUSED`, unless the options have `allowErrors`.
+pub fn plan_json(placement: &Value, options: &Value) -> Result<String, Error> {
+    Ok(exported(placement, options, &|_| false)?.to_json())
 }
 
 /// Formats one topic of a placement or plan as the `--replica-assignment` argument of `kafka-topics`. The name is
 /// optional if there is only one topic.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST`, with the field path.
-pub fn replica_assignment(placement: &Value, topic: &Value) -> Result<String, Error> {
+/// Returns `INVALID_REQUEST`, with the field path; `EXPORT_REFUSED`, unless the options have `allowErrors`.
+pub fn replica_assignment(placement: &Value, topic: &Value, options: &Value) -> Result<String, Error> {
     let top = Top::new("topic", topic);
     let topic = match topic {
         Value::Null => None,
         _ => Some(top.field().text("the topic's name", MAX_NAME_BYTES)?),
     };
-    let plan = planned(placement)?;
+    let plan = exported(placement, options, &|other| topic.is_some_and(|name| name != other))?;
     let (rows, details) =
         (rows_of_topic(&plan.rows(), topic)?, details_from(&Top::new("placement", placement).field())?);
     whole_assignment(&rows, &details.of(rows.first().map_or("", |row| row.topic)).existing_replicas)
@@ -62,14 +65,45 @@ pub fn replica_assignment(placement: &Value, topic: &Value) -> Result<String, Er
 /// Returns the argument of a client's call: see [`formats::client_call`].
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST`, with the field path.
-pub fn client_call(placement: &Value, client: &Value, call: &Value) -> Result<String, Error> {
+/// Returns `INVALID_REQUEST`, with the field path; `EXPORT_REFUSED`, unless the options have `allowErrors`.
+pub fn client_call(
+    placement: &Value,
+    client: &Value,
+    call: &Value,
+    options: &Value,
+) -> Result<String, Error> {
     let (client, call) = (Top::new("client", client), Top::new("call", call));
     let client = client.field().text("the client's name", MAX_NAME_BYTES)?;
     let call = call.field().text("the call's name", MAX_NAME_BYTES)?;
-    let plan = planned(placement)?;
+    let plan = exported(placement, options, &|_| true)?;
     let details = details_from(&Top::new("placement", placement).field())?;
     placed_client_call(client, call, &plan.rows(), &details, placement.at("existing").is_some())
+}
+
+/// Reads what is to be exported, in a format that keeps the configs of some topics.
+fn exported(result: &Value, options: &Value, keeps_configs: &dyn Fn(&str) -> bool) -> Result<Plan, Error> {
+    let mut plan = planned(result)?;
+    let top = Top::new("options", options);
+    if options.is_null() || !top.field().object("options", &["allowErrors"])?.flag_or("allowErrors", false)? {
+        check_export(result, keeps_configs)?;
+    }
+    plan.origin = plan.origin.and_then(PlanOrigin::without_error);
+    Ok(plan)
+}
+
+/// Rejects the export of plain data that has an error, or configs that the format does not keep.
+pub(crate) fn check_export(result: &Value, keeps_configs: &dyn Fn(&str) -> bool) -> Result<(), Error> {
+    refuse_error(error_in(result).as_deref())?;
+    refuse_loss(&details_from(&Top::new("placement", result).field())?, keeps_configs)
+}
+
+/// Like [`check_export`], for an input that may be the JSON of a result or of a plan that podstripe has made.
+pub(crate) fn check_export_of_text(text: &str, keeps_configs: &dyn Fn(&str) -> bool) -> Result<(), Error> {
+    let is_own = ["\"seed\"", SAVED_PLAN, PLAN_ORIGIN].iter().any(|mark| text.contains(mark));
+    match is_own.then(|| Value::from_json("text", text.trim_start_matches('\u{feff}'))) {
+        Some(Ok(result)) => check_export(&result, keeps_configs),
+        _ => Ok(()),
+    }
 }
 
 /// Reads a placement, a plan, or a planner's result. The rows of one topic are adjacent, in the order of the source.

@@ -27,7 +27,7 @@ use crate::{
         place::request::{Algorithm, PlaceRequest},
     },
     state::Part,
-    value::Value,
+    value::{Top, Value},
 };
 
 options! {
@@ -50,7 +50,7 @@ options! {
         spread: Option<Spread> = Kind::new("spread", |field, _| field.choice(&Spread::NAMES)),
         /// Whether brokers are taken in the controller's order, which is the default, or as given.
         broker_order: Option<BrokerOrder> = Kind::new("brokerOrder", |field, _| field.choice(&BROKER_ORDERS)),
-        /// Whether unknown racks are an error.
+        /// Whether unknown racks are an error. Defaults to true.
         require_racks: Option<bool> = FLAG,
         /// The start index of the classic algorithm, in place of a random one.
         fixed_start_index: Option<u32> = NATURAL,
@@ -85,6 +85,29 @@ pub(crate) const SIGNATURE: Signature = Signature {
     required: &["brokers", "current"],
 };
 
+pub(crate) const TEXT_SIGNATURE: Signature = Signature {
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::LOG_DIRS,
+        parts::KAFKA_VERSION,
+        GenerateOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+        parts::EXPORT,
+        FORMER_NAMES,
+    ],
+    ..SIGNATURE
+};
+
+/// Runs `generateText`.
+pub(crate) fn text(base: &ClusterModel<'_>, request: &Value) -> Result<String, Error> {
+    let (model, options) = read(base, TEXT_SIGNATURE, request)?;
+    let allows_errors =
+        Top::new("", request).field().open_object(SIGNATURE.what)?.flag_or("allowErrors", false)?;
+    model.generate(&options)?.to_text(allows_errors)
+}
+
 /// The options, with the broker ids under either name.
 struct Arguments(GenerateOptions);
 
@@ -104,9 +127,9 @@ impl Options for Arguments {
 /// Reads a request.
 pub(crate) fn read<'a>(
     base: &'a ClusterModel<'_>,
+    mut signature: Signature,
     request: &Value,
 ) -> Result<(ClusterModel<'a>, GenerateOptions), Error> {
-    let mut signature = SIGNATURE;
     // The former name is known only where it is used, so that error messages do not suggest it.
     if let ([current @ .., _], None) = (signature.groups, request.at("brokerList")) {
         signature.groups = current;
@@ -130,6 +153,7 @@ impl ClusterModel<'_> {
         if let Some(sizes) = self.sizes().filter(|_| self.scope.explicit_sizes == Some(true)) {
             sizes.show_in(&mut current);
         }
+        self.check_rule_is_known()?;
         let seed = options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?;
         let defaults = PlaceRequest::new(self.brokers().to_vec(), Vec::new(), seed);
         let place = PlaceRequest {
@@ -138,7 +162,7 @@ impl ClusterModel<'_> {
             algorithm: options.algorithm.unwrap_or(defaults.algorithm),
             spread: options.spread.unwrap_or(defaults.spread),
             broker_order: options.broker_order.unwrap_or(defaults.broker_order),
-            require_racks: options.require_racks.unwrap_or(defaults.require_racks),
+            require_racks: options.require_racks.unwrap_or(true),
             fixed_start_index: options.fixed_start_index,
             ..defaults
         };
@@ -166,7 +190,7 @@ impl GenerateRequest {
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let base = ClusterModel::default();
-        let (model, options) = read(&base, request)?;
+        let (model, options) = read(&base, SIGNATURE, request)?;
         Ok(Self { log_dirs: model.log_dirs(), ..model.generate_request(&options)? })
     }
 }

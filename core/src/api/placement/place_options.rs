@@ -44,8 +44,8 @@ options! {
         broker_order: BrokerOrder = Kind::new("brokerOrder", |field, _| field.choice(&BROKER_ORDERS)),
         /// With "report", a topic that cannot be placed is returned as an error and placement continues.
         errors: OnError = Kind::new("onError", |field, _| field.choice(&ON_ERROR)),
-        /// Whether unknown racks are an error.
-        require_racks: bool = FLAG,
+        /// Whether unknown racks are an error. Defaults to true.
+        require_racks: Option<bool> = FLAG,
         /// The start index of the classic algorithm, in place of a random one.
         fixed_start_index: Option<u32> = NATURAL,
         /// Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support it.
@@ -54,7 +54,7 @@ options! {
         broker_ids: Option<Vec<BrokerId>> = IDS,
         /// The brokers that get no replica. The rules still apply.
         exclude_brokers: Vec<BrokerId> = IDS,
-        /// The disk use in percent above which `balance` avoids a broker, and any placement warns. Defaults to 90.
+        /// The disk use in percent above which a broker is avoided. Defaults to 90.
         max_disk_percent: Option<u32> = DISK_PERCENT,
         /// The number of partitions of a new topic that gives none, or -1.
         default_partitions: Option<u32> = COUNT,

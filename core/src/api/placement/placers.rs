@@ -1,10 +1,14 @@
 //! The decisions of a placement that are not Kafka's, and so may differ between releases.
 
+use alloc::vec::Vec;
+
 use super::expected::{ReplicaBytesFn, local_bytes};
 use crate::{
+    analysis::{Doubt, Doubts},
     cluster::{Broker, BrokerId},
     error::named,
     findings::{Finding, FindingCode},
+    placement::Assignment,
     planning::place::request::{Algorithm, PlaceRequest},
     reassign::{self, BalanceFn},
     state::{ids_where, is_stopped_in_unknown_rack},
@@ -17,12 +21,15 @@ pub(crate) struct Placers {
     pub(crate) replica_bytes: ReplicaBytesFn,
     /// Leaves out the stopped brokers that the input does not list, where Kafka's placer would misuse them.
     pub(crate) omit_stopped: fn(&mut PlaceRequest) -> Option<Finding>,
+    /// Whether unknown racks or rules are an error, and doubtful brokers are left out.
+    pub(crate) needs_facts: bool,
 }
 
 impl Placers {
     pub(super) const CURRENT: Self = Self {
         balance: reassign::balance,
         replica_bytes: local_bytes,
+        needs_facts: true,
         omit_stopped: |request| match request.algorithm {
             Algorithm::Classic => omit_all_stopped(request),
             Algorithm::Striped => omit_stopped_in_unknown_racks(request),
@@ -41,30 +48,68 @@ fn omit_all_stopped(request: &mut PlaceRequest) -> Option<Finding> {
 /// The striped placer would treat an unknown rack as one more rack, and favour its brokers as followers.
 pub(crate) fn omit_stopped_in_unknown_racks(request: &mut PlaceRequest) -> Option<Finding> {
     let has_racks = request.rack_aware && request.brokers.iter().any(|broker| broker.rack.name().is_some());
-    omit_unless_needed(
-        request,
-        &|it| has_racks && is_stopped_in_unknown_rack(it),
-        "stopped in an unknown rack",
-    )
+    let is_unwanted = |broker: &Broker| has_racks && is_stopped_in_unknown_rack(broker);
+    let omitted =
+        ids_where(&request.brokers, |it| is_unwanted(it) && is_spare(request, it, &is_unwanted, false));
+    omit(request, &omitted, "stopped in an unknown rack")
 }
 
-pub(crate) fn omit_retiring(request: &mut PlaceRequest, retiring: &[BrokerId]) -> Option<Finding> {
-    omit_unless_needed(request, &|it| retiring.contains(&it.id), "retiring")
+/// Leaves out the doubtful brokers that Kafka's placer would use, while enough others remain.
+pub(super) fn omit_doubtful(request: &mut PlaceRequest, doubts: &Doubts) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    // A broker with a later doubt is the lesser evil, so it counts as one of the others for those before it.
+    for doubt in [
+        Doubt::Retiring,
+        Doubt::NoDirectory,
+        Doubt::LooksStopped,
+        Doubt::Full,
+        Doubt::Suspect,
+        Doubt::Demoted,
+    ] {
+        let is_unwanted = |broker: &Broker| doubts.of(broker.id).contains(&doubt);
+        // A rack whose brokers all retire is meant to go.
+        let keeps_racks = request.rack_aware && doubt != Doubt::Retiring;
+        let omitted = ids_where(&request.brokers, |it| {
+            is_unwanted(it) && is_spare(request, it, &is_unwanted, keeps_racks)
+        });
+        request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
+        let what = format_args!("{}, so no replica is placed there", doubt.label());
+        findings.extend(Finding::info(FindingCode::UnusableBrokers, what).about(omitted));
+    }
+    findings
 }
 
-/// Leaves out the unwanted brokers, unless their pod needs them for the largest replication factor.
-fn omit_unless_needed(
-    request: &mut PlaceRequest,
+/// Returns whether the wanted brokers of a broker's pod suffice for the largest replication factor.
+fn is_spare(
+    request: &PlaceRequest,
+    broker: &Broker,
     is_unwanted: &dyn Fn(&Broker) -> bool,
-    reason: &str,
-) -> Option<Finding> {
+    keeps_racks: bool,
+) -> bool {
     let factors = request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0));
-    let factor = factors.max()?;
-    let omitted = ids_where(&request.brokers, |broker| {
-        let mut others = peers(request, broker).filter(|it| it.is_usable() && !is_unwanted(it));
-        is_unwanted(broker) && others.nth(factor.saturating_sub(1)).is_some()
-    });
-    omit(request, &omitted, reason)
+    let Some(factor) = factors.max() else { return false };
+    let others: Vec<&Broker> =
+        peers(request, broker).filter(|it| it.is_usable() && !is_unwanted(it)).collect();
+    let has_racks = || {
+        let mut racks = Vec::new();
+        for other in &others {
+            if racks.len() < factor && !racks.contains(&&other.rack) {
+                racks.push(&other.rack);
+            }
+        }
+        racks.len() == factor || racks.contains(&&broker.rack)
+    };
+    others.len() >= factor.max(1) && (!keeps_racks || others.iter().any(|it| !it.fenced) && has_racks())
+}
+
+/// Makes the first other replica the preferred leader of each partition that one of these brokers would lead.
+pub(super) fn move_from_lead(assignment: &mut Assignment, unfit: &[BrokerId]) {
+    let (start, count) = (assignment.start(), u32::try_from(assignment.partitions().len()).unwrap_or(0));
+    for row in assignment.rows_mut(start, count).take_while(|_| !unfit.is_empty()) {
+        if let Some(at) = row.iter().position(|id| !unfit.contains(id)) {
+            row.swap(0, at);
+        }
+    }
 }
 
 /// Returns the brokers of a broker's pod, or all if it has none.

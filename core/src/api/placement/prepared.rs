@@ -6,11 +6,10 @@ use super::{
     defaults::{Count, Defaults},
     manual::check_brokers,
     place_options::PlaceOptions,
-    placers::Placers,
+    placers::{Placers, omit_doubtful},
     wanted::{Fitted, NewTopic, Wanted, has_file},
 };
 use crate::{
-    api::placement::placers::omit_retiring,
     api::{
         model::{cluster::ClusterModel, unknowns::Needs},
         request::{
@@ -19,17 +18,16 @@ use crate::{
             place::{FULL_OPTIONS, FULL_SETTINGS, FULL_TOPIC_FIELDS},
         },
     },
-    cluster::Broker,
+    cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
-    findings::{Finding, FindingCode},
+    findings::{Finding, FindingCode, take_doubts},
     formats::{is_cluster, refused},
     planning::place::{
         manual::ManualTopics,
         request::{Algorithm, BALANCED, OnError, PlaceRequest},
         selection::specs_within,
-        warning::{PlacementWarning, WarningKind},
     },
-    state::{Fact, Part},
+    state::{Fact, Part, ids_where},
     value::{Field, Top, Value},
 };
 
@@ -47,6 +45,8 @@ pub(super) struct Prepared {
     pub(super) manual: ManualTopics,
     /// The indexes and errors of the topics that do not fit the selected brokers.
     pub(super) unplaceable: Vec<(usize, Error)>,
+    /// The doubtful brokers that Kafka's placer needs, and that should not lead.
+    pub(super) unfit_leaders: Vec<BrokerId>,
 }
 
 impl PlaceOptions {
@@ -79,7 +79,12 @@ impl ClusterModel<'_> {
     }
 
     /// Reads the request of `place` or `explain`.
-    pub(super) fn read_placement(&self, signature: &Signature, request: &Value) -> Result<Asked<'_>, Error> {
+    pub(super) fn read_placement(
+        &self,
+        signature: &Signature,
+        request: &Value,
+        placers: Placers,
+    ) -> Result<Asked<'_>, Error> {
         let top = Top::new("", request);
         let object = top.field().open_object(signature.what)?;
         let is_plain = |name| request.at(name).is_none_or(|value| !is_cluster(value));
@@ -97,7 +102,9 @@ impl ClusterModel<'_> {
                 .map(|field| field.name)
                 .filter(|name| !PlaceRequest::known(&[]).contains(name));
             top.field().object(signature.what, &PlaceRequest::known(&further.collect::<Vec<_>>()))?;
-            return Ok(Asked::Plain(PlaceRequest::read_whole(&object)?));
+            let plain = PlaceRequest::read_whole(&object)?;
+            let require_racks = object.flag_or("requireRacks", placers.needs_facts)?;
+            return Ok(Asked::Plain(PlaceRequest { require_racks, ..plain }));
         }
         let (model, mut options) = self.read_options(signature, request)?;
         let (topics, mut notes) = (object.required("topics", "a list of topics")?, Vec::new());
@@ -113,6 +120,9 @@ impl ClusterModel<'_> {
 
     pub(super) fn prepare_using(&self, options: &PlaceOptions, placers: Placers) -> Result<Prepared, Error> {
         options.check()?;
+        if placers.needs_facts {
+            self.check_rule_is_known()?;
+        }
         let mut request = PlaceRequest {
             rack_aware: self.listed_brokers()?.rack_aware,
             brokers: self.brokers().to_vec(),
@@ -125,7 +135,7 @@ impl ClusterModel<'_> {
             spread: options.spread,
             broker_order: options.broker_order,
             errors: options.errors,
-            require_racks: options.require_racks,
+            require_racks: options.require_racks.unwrap_or(placers.needs_facts),
             fixed_start_index: options.fixed_start_index,
         };
         let typed = options.topics.iter().map(|topic| Wanted::Placed(topic.clone().into()));
@@ -134,20 +144,30 @@ impl ClusterModel<'_> {
             self.fit(typed.chain(desired).chain(options.wanted.clone()).collect(), options.defaults())?;
         request.topics = fitted.topics.iter().map(|topic| topic.request.clone()).collect();
         let mut notes = self.notes_for(options);
-        let unknown = notes.iter().filter(|note| note.code == FindingCode::RuleUnknown);
-        let unknown =
-            unknown.map(|note| PlacementWarning::new(WarningKind::RuleUnknown, note.message.clone()));
-        fitted.warnings.splice(..0, unknown);
         notes.append(&mut fitted.notes);
         let manual = self.manual_topics(&fitted.topics, options)?;
         let unplaceable = self.apply_selection(options, &manual, &mut request)?;
         if self.details.lacks(Fact::FencedBrokers) && !options.balance {
             notes.extend((placers.omit_stopped)(&mut request));
         }
-        if !options.balance {
-            notes.extend(omit_retiring(&mut request, &self.cluster.marks.retiring));
+        let mut unfit_leaders = Vec::new();
+        if placers.needs_facts && !options.balance && self.may_have_doubts() {
+            let doubts = self.cluster.judged(|judge| Ok(self.doubts(judge, options.max_disk_percent)));
+            // The check reports rules that conflict.
+            let doubts = doubts.unwrap_or_default();
+            fitted.findings.extend(omit_doubtful(&mut request, &doubts));
+            unfit_leaders = ids_where(&request.brokers, |it| doubts.against_leading(it.id).is_some());
         }
-        Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, manual, unplaceable })
+        fitted.findings.splice(..0, take_doubts(&mut notes));
+        Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, manual, unplaceable, unfit_leaders })
+    }
+
+    /// Returns whether more is known about the brokers than Kafka's placer considers.
+    fn may_have_doubts(&self) -> bool {
+        self.topics().is_some()
+            || self.sizes().is_some()
+            || !self.details.disks.is_empty()
+            || !self.cluster.marks.is_empty()
     }
 
     fn manual_topics(&self, topics: &[NewTopic], options: &PlaceOptions) -> Result<ManualTopics, Error> {

@@ -13,14 +13,13 @@ use crate::{
         request::place::{TOPIC_FIELDS, factor_in, partitions_in},
     },
     error::{Error, ErrorCode, listed, plural},
-    findings::Finding,
+    findings::{Finding, FindingCode},
     formats::{TopicFiles, expected_bytes_in, new_configs_from, refused},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     placement::Assignment,
     planning::place::{
         desired::Comparison,
         request::{Partitions, TopicRequest},
-        warning::{PlacementWarning, WarningKind},
     },
     spelling::Name,
     state::{
@@ -69,7 +68,7 @@ pub(super) struct Fitted {
     pub(super) topics: Vec<NewTopic>,
     pub(super) comparison: Comparison,
     pub(super) notes: Vec<Finding>,
-    pub(super) warnings: Vec<PlacementWarning>,
+    pub(super) findings: Vec<Finding>,
 }
 
 /// Returns whether `topics` has a file.
@@ -211,8 +210,8 @@ impl ClusterModel<'_> {
         }
         fitted.notes.extend(defaults.partitions.note("partition count", &without_count));
         fitted.notes.extend(defaults.replication_factor.note("replication factor", &without_factor));
-        fitted.notes.extend(exists_note(existing).into_iter().chain(fitted.comparison.note()));
-        fitted.warnings = fitted.comparison.warnings();
+        fitted.notes.extend(exists_note(existing));
+        fitted.findings = fitted.comparison.findings();
         if !absent.is_empty() {
             let message = format!(
                 "topic{} {}: not in the {}, so this creates a topic instead of adding partitions; check the name",
@@ -220,9 +219,7 @@ impl ClusterModel<'_> {
                 listed(&absent),
                 if self.coverage() == Coverage::Partial { "input, which is incomplete" } else { "cluster" }
             );
-            fitted
-                .warnings
-                .push(PlacementWarning::new(WarningKind::TopicMissing, message).with_topics(absent));
+            fitted.findings.push(Finding::warning(FindingCode::TopicMissing, message).with_topics(absent));
         }
         Ok(fitted)
     }

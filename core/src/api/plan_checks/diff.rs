@@ -13,6 +13,7 @@ use crate::{
     },
     cluster::Broker,
     error::{Error, count_of, listed},
+    findings::{Counts, take_doubts},
     findings::{Finding, FindingCode},
     formats::{Half, Readers},
     setter::setter,
@@ -173,7 +174,14 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
         );
         diff.notes.push(Finding::note(FindingCode::DirectoriesUnknown, message));
     }
+    diff.findings.append(&mut take_doubts(&mut diff.notes));
     diff.summarize(matches!(before, StateOrPlan::State(_)) && !brokers.is_empty());
+    // The headline already says so, and it is no risk.
+    if !diff.partitions.is_empty() {
+        let message = format!("the assignments differ in {}", count_of("partition", diff.partitions.len()));
+        diff.findings.push(Finding::warning(FindingCode::AssignmentsDiffer, message));
+    }
+    diff.verdict = Counts::ordered(&mut diff.findings).verdict();
     Ok(diff)
 }
 

@@ -7,8 +7,8 @@ use crate::{
     analysis::{
         BrokerChange, BrokerDisk, BrokerLoad, COMFORTABLE_PERCENT, Cause, Consent, Counts, Description, Diff,
         DiskLimits, DiskUse, DoubtfulBroker, Finding, FindingCode, InputFindings, KafkaVersion, Known,
-        NotChecked, Overview, OverviewLine, PlanEffect, Problems, Proposal, Purpose, Review, Topics, Verdict,
-        located, other_rule, plan_totals,
+        NotChecked, Overview, PlanEffect, Problems, Proposal, Purpose, Review, Topics, Verdict, located,
+        other_rule, plan_totals,
     },
     api::{
         model::{
@@ -119,8 +119,8 @@ impl ClusterModel<'_> {
         if options.for_apply && self.details.lacks(Fact::Reassignments) {
             validation.not_checked.push(NotChecked::APPLY);
         }
-        validation.notes.extend(self.unlisted_brokers_in_sync());
         (validation.verdict, validation.counts) = InputFindings::default()
+            .with(self.unlisted_brokers_in_sync())
             .with(self.lost_quorum()?)
             .explained_in(&mut validation.causes)
             .add_to(&mut validation.findings);
@@ -175,8 +175,7 @@ impl ClusterModel<'_> {
                 Ok(effect.describe())
             })?;
         }
-        let Description { mut lines, figures } = description;
-        lines.extend(OverviewLine::input_doubts(&validation.notes));
+        let Description { lines, figures } = description;
         let problems = Problems { findings: &validation.findings, causes: &validation.causes };
         validation.overview = Overview::new(
             problems.verdict(&subject, &lines),

@@ -19,6 +19,7 @@ use crate::{
         request::{adapter::Facts, declared::Signature, parts},
     },
     error::Error,
+    findings::first_error,
     formats::nothing,
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
@@ -154,6 +155,11 @@ impl ClusterModel<'_> {
         let Validation { mut findings, causes, not_checked, notes, disks, .. } = found;
         findings.extend(check_throttle(&rows, current, sizes, limits.throttle, Severity::Warning));
         let counts = Counts::ordered(&mut findings);
+        if let Some(error) = first_error(&findings) {
+            for Batch { plan, .. } in &mut batches {
+                plan.origin = Some(PlanOrigin::with_error(plan.origin.as_ref(), error));
+            }
+        }
         let mut split = Batches {
             verdict: counts.verdict(),
             counts,

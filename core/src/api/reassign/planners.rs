@@ -25,6 +25,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, ErrorCode, are, listed, named},
+    findings::first_error,
     planning::place::checks::check_racks,
     reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
@@ -67,13 +68,15 @@ options! {
         max_bytes: Option<u64> = BYTES,
         /// Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is returned.
         partial: bool = FLAG,
-        /// Whether unknown racks are an error.
-        require_racks: bool = FLAG,
+        /// Whether unknown racks are an error. Defaults to true.
+        require_racks: Option<bool> = FLAG,
     /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
     /// error.
     max_disk_percent: Option<u32> = DISK_PERCENT,
         /// Whether `rebalance` also copies partitions above the median size to spread their topics.
         spread_topics: bool = FLAG,
+        /// The empty brokers that are new, and so may get replicas. Those from `addBrokers` are known to be.
+        new_brokers: Vec<BrokerId> = IDS,
         /// The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
         to: Option<Vec<BrokerId>> = IDS,
         /// Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
@@ -86,19 +89,23 @@ options! {
 const NEW_FACTOR: &[Declared] = fields! {
     /// The number of replicas per partition.
     replication_factor: "integer",
+    /// Whether to lower the replication factor of topics that are not named in `topics`.
+    allow_fewer_replicas: "flag",
 };
 
-/// The argument of `changeReplicationFactor`.
-struct NewFactor(Option<u32>);
+/// The arguments of `changeReplicationFactor`.
+struct NewFactor {
+    factor: Option<u32>,
+    lowers_all: bool,
+}
 
 impl Options for NewFactor {
     fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
-        reading
-            .object
-            .get("replicationFactor")?
-            .map(|field| (FACTOR.read)(&field, reading))
-            .transpose()
-            .map(Self)
+        let factor = reading.object.get("replicationFactor")?.map(|field| (FACTOR.read)(&field, reading));
+        Ok(Self {
+            factor: factor.transpose()?,
+            lowers_all: reading.object.flag_or("allowFewerReplicas", false)?,
+        })
     }
 }
 
@@ -166,6 +173,8 @@ pub(crate) struct Task {
     pub(in crate::api) is_unattended: bool,
     pub(super) max_disk_percent: Option<u32>,
     pub(super) throttle: Option<NonZeroU64>,
+    pub(super) new_brokers: Vec<BrokerId>,
+    pub(super) requires_racks: bool,
 }
 
 /// The planners. Each returns the plan with its rollback, its costs and the findings of [`validate`](Self::validate).
@@ -196,7 +205,7 @@ impl ClusterModel<'_> {
         self.run(&self.task(Goal::Fix, options)?)
     }
 
-    /// Adds or removes replicas without moving the rest.
+    /// Adds or removes replicas without moving the rest. Only the topics that the options name lose replicas.
     pub fn change_replication_factor(
         &self,
         factor: NonZeroU16,
@@ -234,13 +243,16 @@ impl ClusterModel<'_> {
         signature: &Signature,
         request: &Value,
     ) -> Result<(ClusterModel<'_>, Task), Error> {
-        let (model, ((selection, NewFactor(factor)), options)): (_, ((Option<Failing>, _), PlanOptions)) =
-            self.with_request(signature, request)?;
+        let (model, ((selection, NewFactor { factor, lowers_all }), options)): (
+            _,
+            ((Option<Failing>, _), PlanOptions),
+        ) = self.with_request(signature, request)?;
         let selected = selection.map(|brokers| model.select(&brokers)).transpose()?;
         let no_selection =
             || missing("brokerIds", format_args!("one of pod, rack and {}", Name("brokerIds")));
         let no_factor = || missing("replicationFactor", "the replication factor");
         let mut task = model.task(Goal::Fix, &options)?;
+        task.limits.only_raises &= !lowers_all;
         task.goal = match purpose {
             Purpose::Isolate => Goal::Isolate,
             Purpose::Fix => Goal::Fix,
@@ -263,10 +275,8 @@ impl ClusterModel<'_> {
     }
 
     pub(in crate::api) fn task(&self, goal: Goal, options: &PlanOptions) -> Result<Task, Error> {
-        let (current, cluster) = (self.current()?, self.listed_brokers()?);
-        if options.require_racks && cluster.rack_aware {
-            check_racks(&cluster.cluster)?;
-        }
+        let current = self.current()?;
+        self.listed_brokers()?;
         let known: BTreeSet<&str> = current.topics.iter().map(|topic| topic.name.as_str()).collect();
         let sorted = |field, names: &[String]| {
             if let Some(unknown) = names.iter().find(|name| !known.contains(name.as_str())) {
@@ -289,6 +299,7 @@ impl ClusterModel<'_> {
             spread_topics: options.spread_topics,
             to: options.to.clone(),
             bytes_only: options.bytes_only,
+            only_raises: options.topics.is_none(),
         };
         if options.bytes_only && options.spread_topics {
             let message = format!("{} and {} exclude each other", Name("bytesOnly"), Name("spreadTopics"));
@@ -303,23 +314,32 @@ impl ClusterModel<'_> {
             is_unattended: false,
             max_disk_percent: options.max_disk_percent,
             throttle: options.throttle,
+            new_brokers: options.new_brokers.clone(),
+            requires_racks: options.require_racks.unwrap_or(true),
         })
     }
 
     pub(in crate::api) fn run(&self, task: &Task) -> Result<Reassigned, Error> {
-        let mut planned = self.run_without_overview(task)?;
+        if task.goal != Goal::BalanceLeaders {
+            self.check_rule_is_known()?;
+            if task.requires_racks && self.cluster.rack_aware {
+                check_racks(&self.cluster.cluster)?;
+            }
+        }
+        let mut planned = self.unless_ambiguous(task, self.run_without_overview(task)?)?;
         let context = &self.origin_context(task.throttle.map(NonZeroU64::get))?;
         let goal = planned.goal.clone().unwrap_or_default();
         planned.plan.origin = PlanOrigin::new(&planned.rollback, &goal, context);
         let undoing = self.cluster.marks.undoing(&goal, &planned.rollback);
         planned.rollback.origin = PlanOrigin::new(&planned.plan, &undoing, context);
-        planned.notes.extend(self.unlisted_brokers_in_sync());
+        let mut found = InputFindings::default().with(self.unlisted_brokers_in_sync());
         if !planned.plan.entries.is_empty() {
-            (planned.verdict, planned.counts) = InputFindings::default()
-                .with(self.rule_conflict())
-                .with(self.lost_quorum()?)
-                .explained_in(&mut planned.causes)
-                .add_to(&mut planned.findings);
+            found = found.with(self.rule_conflict()).with(self.lost_quorum()?);
+        }
+        (planned.verdict, planned.counts) =
+            found.explained_in(&mut planned.causes).add_to(&mut planned.findings);
+        if let Some(error) = first_error(&planned.findings) {
+            planned.plan.origin = Some(PlanOrigin::with_error(planned.plan.origin.as_ref(), error));
         }
         let disks = self.disk_limits(task.max_disk_percent);
         let input = self.plan_input(task, &disks)?;
@@ -384,6 +404,20 @@ impl ClusterModel<'_> {
         if storage.is_some() {
             planned.findings.retain(|finding| finding.code != FindingCode::SizesUnknown);
             planned.causes.retain(|cause| cause.code != FindingCode::SizesUnknown);
+        }
+        let is_empty = planned.plan.entries.is_empty();
+        for finding in &mut planned.findings {
+            match (finding.code, finding.severity) {
+                // The caller has accepted a plan that stops short of the goal.
+                (FindingCode::TooFewBrokers, _) if limits.partial && !is_empty => {
+                    finding.severity = Severity::Warning
+                }
+                // An empty plan would pass for "nothing to do".
+                (FindingCode::LimitTooLow | FindingCode::DrainIncomplete, Severity::Warning) if is_empty => {
+                    finding.severity = Severity::Error;
+                }
+                _ => {}
+            }
         }
         if let Some(throttle) = task.throttle {
             let rows = planned.plan.rows();

@@ -75,7 +75,7 @@ adapter! {
     pub(super) fn plan(&self, rebalances: bool) -> Result<Reassigned, Error> {
         let (goal, limits, mut demote) = (self.goal.clone(), self.limits.clone(), self.demote.clone());
         demote.sort_unstable();
-        let task = Task { goal, limits, demote, rebalances, is_unattended: false, max_disk_percent: self.disks.max_percent, throttle: None };
+        let task = Task { goal, limits, demote, rebalances, is_unattended: false, max_disk_percent: self.disks.max_percent, throttle: None, new_brokers: Vec::new(), requires_racks: true };
         self.facts().model().run(&task)
     }
 }

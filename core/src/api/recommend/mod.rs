@@ -97,7 +97,7 @@ impl ClusterModel<'_> {
         let mut found = self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)?;
         found.leader_canary =
             self.leader_canary(None, &options.exclude, Some(&self.matcher_of(options)?)).ok();
-        found.notes.extend(self.unlisted_brokers_in_sync());
+        found.findings.extend(self.unlisted_brokers_in_sync());
         found.summarize(self.write_rates());
         // `fine` promises that `apply` accepts the plan, that no disk can overflow, and that the pod has no doubtful broker.
         let of_first = found.choices.iter().take(1).flat_map(|choice| &choice.findings);

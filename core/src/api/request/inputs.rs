@@ -13,12 +13,12 @@ use crate::{
     execute::{RuleLog, SavedPlan},
     findings::Finding,
     formats::{
-        Half, Hints, Readers, SAVED_PLAN, goal_from, origin_from, own_json, parse_broker_list,
+        Half, Hints, ORIGIN_KEYS, Readers, SAVED_PLAN, goal_from, origin_from, own_json, parse_broker_list,
         parse_topics_to_move, part_of_result, placement_details_from, plan_from, read_input, reject_empty,
         topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, PlanGoal, Row},
+    state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, PlanGoal, PlanOrigin, Row},
     value::{Field, Object, Top, Value},
 };
 
@@ -49,12 +49,34 @@ fn has_items(list: Option<&Value>) -> bool {
     matches!(list, Some(Value::List(items)) if !items.is_empty())
 }
 
+/// Returns the plan of a planner's result, or else the value itself.
+fn plan_in(result: &Value) -> &Value {
+    ["plan", "proposed"].iter().find_map(|name| result.at(name).filter(|it| !it.is_null())).unwrap_or(result)
+}
+
+/// Returns the first error of a placement, of a planner's result, or of the plan of one.
+pub(crate) fn error_in(result: &Value) -> Option<String> {
+    let items = |name| if let Some(Value::List(items)) = result.at(name) { items.as_slice() } else { &[] };
+    let origin = ORIGIN_KEYS.iter().find_map(|key| plan_in(result).text_at(key));
+    origin.and_then(|text| PlanOrigin(text.into()).error()).or_else(|| {
+        let mut findings = items("findings").iter().chain(items("warnings"));
+        let failed = || items("topics").iter().find_map(|topic| topic.at("error").filter(|it| !it.is_null()));
+        let error = findings.find(|it| it.text_at("severity") == Some("error")).or_else(failed);
+        // A stored result of 0.7 has no origin, and the bindings leave out its findings.
+        let is_counted =
+            result.at("counts").and_then(|counts| counts.at("error")).is_some_and(|it| !it.is_int(0));
+        error
+            .and_then(|it| it.text_at("message"))
+            .or(is_counted.then_some("see its findings"))
+            .map(Into::into)
+    })
+}
+
 /// Rejects a planner's result that has no plan because its goal is unreachable. It must not pass for "nothing to do".
 pub(crate) fn check_not_withheld(result: &Field<'_>) -> Result<(), Error> {
     let value = result.value();
-    if has_items(value.at("unreachable"))
-        && !has_items(value.at("plan").and_then(|plan| plan.at("partitions")))
-    {
+    let is_empty = matches!(plan_in(value).at("partitions"), Some(Value::List(rows)) if rows.is_empty());
+    if is_empty && (has_items(value.at("unreachable")) || error_in(value).is_some()) {
         let what =
             format_args!("this result has no plan, because its goal cannot be reached; see its findings");
         return Err(result.error(ErrorCode::InvalidRequest, what));

@@ -78,3 +78,8 @@ pub(crate) const MARKS: &[Declared] = fields! {
     /// Brokers that lead only if no other replica can, besides those that the inputs record.
     demoted: "ids",
 };
+
+pub(crate) const EXPORT: &[Declared] = fields! {
+    /// Whether to export a result although it has an error, or although the format leaves out its configs.
+    allow_errors: "flag",
+};

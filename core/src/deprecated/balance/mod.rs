@@ -43,6 +43,7 @@ impl ClusterModel<'_> {
                 balance,
                 replica_bytes: |topic, _| partition_bytes(topic),
                 omit_stopped: omit_stopped_in_unknown_racks,
+                needs_facts: false,
             },
         )
     }

@@ -16,7 +16,7 @@
 //! without these three parts is written as version 1, so that older releases can read it.
 //!
 //! Version 3 adds `settings` and `source`, and is likewise written only with one of them. Version 4 adds retiring and
-//! demoted brokers to the settings, version 5 adds `writeRates`, and version 6 the unfinished deployments.
+//! demoted brokers to the settings, version 5 adds `writeRates`, and version 6 the unfinished deployments and new brokers.
 
 use alloc::{format, string::String, sync::Arc, vec::Vec};
 

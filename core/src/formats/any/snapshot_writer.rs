@@ -16,7 +16,7 @@ use crate::{
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Snapshot", rename_all = "camelCase")]
 pub(crate) struct SnapshotData<'a> {
-    /// The format version: 6 if the cluster records an unfinished deployment, 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1.
+    /// The format version: 6 if `settings` has `newBrokers` or an unfinished deployment, 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = [1, 2, 3, 4, 5, 6])))]
     podstripe_snapshot: u8,
     /// The cluster id.
@@ -126,7 +126,9 @@ fn write(
 ) -> String {
     let Snapshot { quorum, disks, throttles, write_rates, unknown, .. } = snapshot;
     let settings = snapshot.settings.if_any();
-    let version = if snapshot.settings.published.as_ref().is_some_and(|it| !it.deployments.is_empty()) {
+    let version = if snapshot.settings.published.as_ref().is_some_and(|it| !it.deployments.is_empty())
+        || !snapshot.settings.new_brokers.is_empty()
+    {
         6
     } else if !write_rates.is_empty() {
         5

@@ -7,9 +7,9 @@ use crate::{
     value::Field,
 };
 
-/// Reads `{rules, rackAware, minInsyncReplicas, published, retiring, demoted}`.
+/// Reads `{rules, rackAware, minInsyncReplicas, published, retiring, demoted, newBrokers}`.
 pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
-    let known = ["rules", "rackAware", "minInsyncReplicas", "published", "retiring", "demoted"];
+    let known = ["rules", "rackAware", "minInsyncReplicas", "published", "retiring", "demoted", "newBrokers"];
     let object = field.object("a settings object", &known)?;
     Ok(Settings {
         rules: rules_in(&object)?,
@@ -22,5 +22,6 @@ pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
         published: object.get("published")?.as_ref().map(published_from).transpose()?,
         retiring: ids_in(&object, "retiring")?,
         demoted: ids_in(&object, "demoted")?,
+        new_brokers: ids_in(&object, "newBrokers")?,
     })
 }

@@ -3,11 +3,18 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::result::{Explanation, TopicExplanation};
-use crate::{analysis::Overview, error::count_of, value::brief};
+use crate::{
+    analysis::Overview,
+    error::count_of,
+    findings::{Counts, problems},
+    value::brief,
+};
 
 impl Explanation {
-    /// Writes the overview, once the warnings and notes are complete.
+    /// Writes the verdict and the overview, once the findings and notes are complete.
     pub(crate) fn summarize(&mut self) {
+        self.verdict = Counts::ordered(&mut self.findings).verdict();
+        self.warnings = problems(&self.findings);
         let mut partitions = 0;
         let mut remarks = Vec::new();
         for topic in &self.topics {
@@ -29,7 +36,9 @@ impl Explanation {
             count_of("broker", self.brokers.len()),
             self.seed.get()
         );
-        remarks.extend(self.warnings.iter().map(|warning| format!("warning: {}", warning.message)));
+        remarks.extend(
+            self.warnings.iter().map(|warning| format!("{}: {}", warning.severity.word(), warning.message)),
+        );
         remarks.extend(Overview::note_lines(&self.notes));
         self.overview = Overview::with_remarks(headline, Vec::new(), Vec::new(), &remarks);
     }

@@ -21,12 +21,9 @@ use crate::{
     analysis::Overview,
     cluster::BrokerId,
     error::Error,
-    findings::Finding,
+    findings::{Finding, Verdict},
     placement::Spread,
-    planning::place::{
-        request::{Algorithm, spread_name},
-        warning::PlacementWarning,
-    },
+    planning::place::request::{Algorithm, spread_name},
     value::Decimal,
 };
 
@@ -48,13 +45,17 @@ pub struct Explanation {
     pub brokers: Vec<ExplainedBroker>,
     /// The topics, in the order of the request.
     pub topics: Vec<TopicExplanation>,
-    /// Warnings to review before using the placement.
-    pub warnings: Vec<PlacementWarning>,
+    /// The errors and warnings among the findings.
+    pub warnings: Vec<Finding>,
     /// Notes about the cluster.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<Finding>,
     /// What was placed and what failed, in words.
     pub overview: Overview,
+    /// `"fine"` if no finding is an error or a warning.
+    pub verdict: Verdict,
+    /// What the placer reports, and the doubts about the input.
+    pub findings: Vec<Finding>,
 }
 
 /// A broker as seen by the placer.

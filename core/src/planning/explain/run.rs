@@ -26,6 +26,7 @@ use crate::{
     analysis::Overview,
     cluster::BrokerId,
     error::Error,
+    findings::Verdict,
     limits::{MAX_EXPLAINED, MAX_LISTED},
     planning::place::{
         checks::{check_topics, over},
@@ -99,6 +100,7 @@ pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
         resonances(request, &ready, &mut placer, (&plans, &placement.eligible), *seeds)?
     }
     .into_iter();
+    let findings = placement.findings().to_vec();
     let reasons = Reasons::new(request.algorithm, &ready, &placement.eligible);
     let topics = placement
         .topics
@@ -110,7 +112,9 @@ pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
         spread: placement.spread,
         brokers: reasons.brokers(),
         topics: topics.collect(),
-        warnings: placement.warnings,
+        warnings: Vec::new(),
+        verdict: Verdict::Fine,
+        findings,
         notes: Vec::new(),
         overview: Overview::default(),
     };

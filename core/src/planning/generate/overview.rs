@@ -15,8 +15,7 @@ impl Generated {
         let subject = format!("plan for {}{seed}", count_of("partition", self.planned().len()));
         let line = OverviewLine::new("placement", "ignores where replicas are now; rebalance copies less");
         let problems = Problems { findings: &self.findings, causes: &self.causes };
-        let mut remarks: Vec<_> = self.warnings.iter().map(|it| format!("warning: {}", it.message)).collect();
-        remarks.extend(Overview::note_lines(&self.notes));
+        let remarks = Overview::note_lines(&self.notes);
         self.overview = Overview::with_risks(
             problems.after(subject),
             Vec::from([line]),

@@ -32,19 +32,23 @@ use crate::{
     },
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, listed, named},
+    findings::FindingCode,
+    findings::{Verdict, first_error, problems},
     formats::{self, nothing},
     placement::Spread,
+    planning::export::refuse_error,
     planning::place::{
+        checked::merged,
         request::{Algorithm, PlaceRequest, TopicRequest, spread_name},
         result::Placement,
         run::{Program, Source, place_as},
-        warning::{PlacementWarning, WarningKind},
     },
     planning::{place::checks::checked_rules, ruled_cluster::RuledCluster},
     sorting::{CollectByInsertion as _, OrderBy as _},
     spelling::Name,
     state::{
-        ClusterState, Leader, Marks, PartitionState, PrintedPlan, Row, TopicState, ids_where, takes_replicas,
+        ClusterState, Leader, Marks, PartitionState, PlanOrigin, PrintedPlan, Row, TopicState, ids_where,
+        takes_replicas,
     },
     value::{Decimal, brief, quoted},
 };
@@ -68,11 +72,9 @@ pub struct Generated {
     pub proposed: Placement,
     /// Partitions omitted from the plan because their reassignment could not finish, as sorted (topic, id) pairs.
     pub left_out: Vec<(String, i32)>,
-    /// Warnings to review before using the placement.
-    pub warnings: Vec<PlacementWarning>,
     /// Notes about the input.
     pub notes: Vec<Finding>,
-    /// The findings that `validate` reports for the proposed plan.
+    /// What the placer reports, and what `validate` reports for the proposed plan.
     pub findings: Vec<Finding>,
     /// The root causes of the findings that `validate` also reports, most harmful first.
     pub causes: Vec<Cause>,
@@ -109,7 +111,8 @@ pub(crate) fn generate_on(
         RuledCluster { marks, version: request.kafka_version, ..RuledCluster::new(Cluster::new(brokers)?) }
             .with_rules(checked_rules(request.place.canary.as_ref(), &request.place.rules)?)
             .with_rack_aware(request.place.rack_aware);
-    (generated.causes, generated.findings, generated.not_checked) = cluster.judged(|judge| {
+    let mut findings;
+    (generated.causes, findings, generated.not_checked) = cluster.judged(|judge| {
         let (rows, current) = (generated.planned(), whole.as_ref().unwrap_or(&generated.current));
         let version = Some(request.kafka_version);
         let known = Known {
@@ -122,9 +125,10 @@ pub(crate) fn generate_on(
         let mut review = Review::of(Proposal { purpose: Purpose::Plan, ..Proposal::moving(&rows) }, &known)?;
         Ok((review.causes(Some(judge)), review.findings, review.not_checked))
     })?;
-    InputFindings::take(&mut generated.notes.clone(), &cluster.cluster)
+    InputFindings::take(&mut generated.notes, &cluster.cluster)
         .explained_in(&mut generated.causes)
-        .add_to(&mut generated.findings);
+        .add_to(&mut findings);
+    generated.findings = merged(findings, generated.findings);
     generated.summarize();
     Ok(generated)
 }
@@ -169,8 +173,9 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
         _ => error,
     })?;
     proposed.seed = Some(place.seed);
-    for warning in &mut proposed.warnings {
-        let pod = warning.pod.as_deref().filter(|_| warning.kind == WarningKind::RuleIgnored);
+    let mut of_placer = proposed.findings().to_vec();
+    for warning in &mut of_placer {
+        let pod = warning.pod.as_deref().filter(|_| warning.code == FindingCode::RuleIgnored);
         if let Some(pod) = pod.filter(|pod| all.values().any(|broker| broker.pod.as_deref() == Some(pod))) {
             warning.message = format!(
                 "pod {}: the plan uses none of its brokers, so its rule is ignored{}",
@@ -179,7 +184,7 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
             );
         }
     }
-    warnings.append(&mut proposed.warnings);
+    warnings.append(&mut of_placer);
     let left_out = unfinishable(&current, &proposed, &all, request.kafka_version);
     if !left_out.is_empty() {
         let named =
@@ -197,15 +202,14 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
         );
         let mut topics: Vec<String> = left_out.iter().map(|(topic, _)| topic.clone()).collect();
         topics.dedup();
-        warnings.push(PlacementWarning::new(WarningKind::CannotFinish, message).with_topics(topics));
+        warnings.push(Finding::warning(FindingCode::CannotFinish, message).with_topics(topics));
     }
     Ok(Generated {
         current,
         proposed,
         left_out,
-        warnings,
         notes: mem::take(&mut request.notes),
-        findings: Vec::new(),
+        findings: warnings,
         causes: Vec::new(),
         not_checked: Vec::new(),
         overview: Overview::default(),
@@ -214,9 +218,12 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
 
 impl Generated {
     /// Returns both assignments exactly as Kafka's tool prints them.
-    #[must_use]
-    pub fn to_text(&self) -> String {
-        formats::generate_text(self.current.rows(), self.planned())
+    ///
+    /// # Errors
+    /// Returns `EXPORT_REFUSED` if a finding is an error, unless `allow_errors` is set.
+    pub fn to_text(&self, allow_errors: bool) -> Result<String, Error> {
+        refuse_error(first_error(&self.findings).filter(|_| !allow_errors))?;
+        Ok(formats::generate_text(self.current.rows(), self.planned()))
     }
 
     /// The rows of the plan.
@@ -234,7 +241,8 @@ impl Generated {
 
 impl Serialize for Generated {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self { current, proposed, warnings, notes, findings, causes, .. } = self;
+        let Self { current, proposed, notes, findings, causes, .. } = self;
+        let origin = first_error(findings).map(|error| PlanOrigin::with_error(None, error));
         GeneratedData {
             not_checked: &self.not_checked,
             overview: &self.overview,
@@ -242,8 +250,9 @@ impl Serialize for Generated {
             algorithm: proposed.algorithm,
             spread: proposed.spread,
             current: PrintedPlan::new(current.rows()),
-            proposed: PrintedPlan::new(self.planned()),
-            warnings,
+            proposed: PrintedPlan::new(self.planned()).with_origin(origin),
+            warnings: problems(findings),
+            verdict: Verdict::of(findings),
             notes,
             findings,
             causes,
@@ -273,11 +282,11 @@ struct GeneratedData<'a> {
     current: PrintedPlan<'a>,
     /// The proposed assignment.
     proposed: PrintedPlan<'a>,
-    /// Warnings to review before using the result.
-    warnings: &'a [PlacementWarning],
+    /// The errors and warnings among the findings.
+    warnings: Vec<Finding>,
     /// Notes about the input.
     notes: &'a [Finding],
-    /// The findings that `validate` reports for the proposed plan.
+    /// What the placer reports, and what `validate` reports for the proposed plan.
     findings: &'a [Finding],
     /// The root causes of the findings, most harmful first.
     causes: &'a [Cause],
@@ -285,6 +294,8 @@ struct GeneratedData<'a> {
     not_checked: &'a [NotChecked],
     /// The plan in words.
     overview: &'a Overview,
+    /// `"fine"` if no finding is an error or a warning.
+    verdict: Verdict,
 }
 
 /// "; partitions would leave it: orders-9, orders-19", if there are any.
@@ -453,38 +464,35 @@ fn factor_of(topic: &TopicState) -> Result<i16, Error> {
         .with_topic(&topic.name))
 }
 
-fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<PlacementWarning> {
+fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Finding> {
     let brokers = &request.place.brokers;
-    let mut warnings: Vec<PlacementWarning> = PlacementWarning::about_brokers(
-        WarningKind::UnavailableBrokersListed,
-        ids_where(brokers, |broker| !takes_replicas(broker)),
-        "fenced, shutting down or cordoned; the plan treats all listed brokers as live",
-    )
-    .into_iter()
-    .collect();
+    let what = "fenced, shutting down or cordoned; the plan treats all listed brokers as live";
+    let unavailable = ids_where(brokers, |broker| !takes_replicas(broker));
+    let mut warnings =
+        Vec::from_iter(Finding::warning(FindingCode::UnavailableBrokersListed, what).about(unavailable));
     let mut about = |code, what: &str, matching: &dyn Fn(&PartitionState) -> bool| {
         let topics = current.topics.iter().filter(|topic| topic.partitions.iter().any(matching));
         let names: Vec<String> = topics.map(|topic| topic.name.clone()).collect();
         if !names.is_empty() {
             let message = format!("{}: {what}", listed(&names));
-            warnings.push(PlacementWarning::new(code, message).with_topics(names));
+            warnings.push(Finding::warning(code, message).with_topics(names));
         }
     };
     about(
-        WarningKind::ReassignmentInFlight,
+        FindingCode::ReassignmentInFlight,
         "partitions are being reassigned; replicas being removed are ignored, and the plan would replace that \
          reassignment",
         &PartitionState::is_moving,
     );
     about(
-        WarningKind::ObserversLost,
+        FindingCode::ObserversLost,
         "partitions have observers, which a plan turns into ordinary replicas",
         &|partition| !partition.observers.is_empty(),
     );
     if let Some(factor) = request.replication_factor {
         let factor = usize::try_from(factor).unwrap_or(0);
         about(
-            WarningKind::ReplicationFactorChange,
+            FindingCode::ReplicationFactorChange,
             &format!("the replication factor becomes {factor}"),
             &|partition| partition.target_count() != factor,
         );
@@ -498,15 +506,14 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
     if !doomed.is_empty() {
         let message =
             format!("{}: marked for deletion, so the plan copies data that will be deleted", listed(&doomed));
-        warnings
-            .push(PlacementWarning::new(WarningKind::TopicMarkedForDeletion, message).with_topics(doomed));
+        warnings.push(Finding::warning(FindingCode::TopicMarkedForDeletion, message).with_topics(doomed));
     }
     let ruled = request.place.canary.as_ref().is_some_and(|canary| canary.interval > 0)
         || !request.place.rules.is_empty();
     let pods: BTreeSet<&str> = brokers.iter().filter_map(|broker| broker.pod.as_deref()).collect();
     if pods.len() > 1 && !ruled && request.place.algorithm == Algorithm::Striped {
-        warnings.push(PlacementWarning::new(
-            WarningKind::PodsWithoutRule,
+        warnings.push(Finding::warning(
+            FindingCode::PodsWithoutRule,
             "the listed brokers are in several pods and no canary or other rule is given, so the plan mixes the \
              pods; rules apply only at topic creation",
         ));

@@ -12,12 +12,12 @@ use super::{
     run::{check_steps, specs_of, topic_placement},
     selection::{Selection, specs_within},
     topic::{TopicAnswer, TopicPlacement},
-    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     analysis::{Doubts, Judge, Ledger, Sizes, Totals},
     cluster::BrokerId,
     error::Error,
+    findings::{Finding, FindingCode},
     placement::{EligibleSet, IsolationRules, Spread},
     reassign::{BalanceFn, BalanceRequest, Balanced, NewPartitions},
     state::{ClusterState, TopicState},
@@ -103,7 +103,7 @@ pub(crate) fn place_balanced(
     }
     let mut warnings = of_cluster(request, judge.cluster(), cluster.rules);
     // The warnings below name the stopping brokers that do get replicas.
-    warnings.retain(|warning| warning.kind != WarningKind::UnusableBrokers);
+    warnings.retain(|warning| warning.code != FindingCode::UnusableBrokers);
     // A retiring broker gets nothing, so it does not make its rack larger.
     let mut in_service = Cow::Borrowed(request);
     if !judge.marks().retiring.is_empty() {
@@ -134,10 +134,10 @@ fn check_size(request: &PlaceRequest) -> Result<(), Error> {
 }
 
 /// Warns about the stopped brokers that the placer has given replicas.
-fn forced(judge: &Judge<'_>, topics: &[TopicAnswer]) -> Option<PlacementWarning> {
+fn forced(judge: &Judge<'_>, topics: &[TopicAnswer]) -> Option<Finding> {
     let chosen = topics.iter().flat_map(|topic| &topic.outcome).filter(|placed| !placed.manual);
     let replicas = chosen.flat_map(|placed| placed.assignment.flat());
     let down: BTreeSet<BrokerId> = replicas.copied().filter(|id| !judge.is_active(*id)).collect();
     let what = "down or stopping, but the rules and racks leave no other broker; those partitions start under-replicated";
-    PlacementWarning::about_brokers(WarningKind::UnavailableBrokersListed, down.into_iter().collect(), what)
+    Finding::warning(FindingCode::UnavailableBrokersListed, what).about(down.into_iter().collect())
 }

@@ -1,27 +1,26 @@
 //! The findings and the verdict of a placement.
 
-use alloc::{borrow::Cow, collections::BTreeSet, format, string::String, vec::Vec};
+use alloc::{borrow::Cow, format, string::String, vec::Vec};
 
 use super::{
     report::{Check, PlacementCheck},
     result::Placement,
-    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
-    analysis::{Finding, FindingCode, InputFindings, Known, Proposal, Review, Severity},
-    error::count_of,
+    analysis::{InputFindings, Known, Proposal, Review},
+    findings::{Counts, Finding, FindingCode, first_error, problems},
     planning::ruled_cluster::RuledCluster,
-    sorting::CollectByInsertion as _,
 };
 
 impl Placement {
     /// Returns the findings and the verdict.
     #[must_use]
     pub fn check(&self) -> Cow<'_, PlacementCheck> {
-        let cluster = match &self.check {
+        let (cluster, own) = match &self.check {
             Check::Done(check) => return Cow::Borrowed(check),
-            Check::Deferred { rules, rack_aware } => {
-                RuledCluster::new(self.brokers.clone()).with_rules(rules.clone()).with_rack_aware(*rack_aware)
+            Check::Deferred { rules, rack_aware, findings } => {
+                let cluster = RuledCluster::new(self.brokers.clone());
+                (cluster.with_rules(rules.clone()).with_rack_aware(*rack_aware), findings)
             }
         };
         let check = cluster.judged(|judge| {
@@ -33,88 +32,57 @@ impl Placement {
                 .add_to(&mut review.findings);
             Ok(PlacementCheck { findings: review.findings, not_checked: review.not_checked })
         });
-        Cow::Owned(check.unwrap_or_else(|error| PlacementCheck::of_conflict(&error)))
+        let mut check = check.unwrap_or_else(|error| PlacementCheck::of_conflict(&error));
+        // The placer's findings are in `warnings` already, so they must stay as they are.
+        check.findings = merged(own.clone(), check.findings);
+        Cow::Owned(check)
     }
 
-    /// Returns why the placement should not be used as it is, if it has an error. It does not run a deferred check, whose
-    /// errors the placer has reported too.
+    /// Returns the errors and warnings of the placement's `check`.
+    #[doc(hidden)]
     #[must_use]
-    pub fn first_error(&self) -> Option<String> {
-        if let Check::Done(check) = &self.check {
-            return check
-                .findings
-                .iter()
-                .find(|it| it.severity == Severity::Error)
-                .map(|it| it.message.clone());
-        }
-        let ignored = self.warnings.iter().find(|it| it.kind == WarningKind::RuleIgnored);
-        let failed =
-            self.topics.iter().find_map(|it| Some(format!("{}: {}", it.name, it.outcome.as_ref().err()?)));
-        ignored.map(|it| it.message.clone()).or(failed)
+    pub fn warnings_with(&self, check: &PlacementCheck) -> Vec<Finding> {
+        if matches!(self.check, Check::Done(_)) { self.warnings.clone() } else { problems(&check.findings) }
     }
 
-    /// Sets the result of the check, and adds a warning for each problem that the placer has not reported.
-    pub(crate) fn set_check(&mut self, check: PlacementCheck) {
+    /// Returns the first error. It does not run a deferred check, whose errors the placer has reported too.
+    pub(super) fn first_error(&self) -> Option<String> {
+        let failed =
+            || self.topics.iter().find_map(|it| Some(format!("{}: {}", it.name, it.outcome.as_ref().err()?)));
+        first_error(self.findings()).map(Into::into).or_else(failed)
+    }
+
+    /// Returns the findings that are known without running a deferred check.
+    pub(crate) fn findings(&self) -> &[Finding] {
+        let (Check::Done(PlacementCheck { findings, .. }) | Check::Deferred { findings, .. }) = &self.check;
+        findings
+    }
+
+    /// Changes the findings that are known so far.
+    pub(crate) fn edit_findings(&mut self, edit: impl FnOnce(&mut Vec<Finding>)) {
+        let (Check::Done(PlacementCheck { findings, .. }) | Check::Deferred { findings, .. }) =
+            &mut self.check;
+        edit(findings);
+        self.warnings = problems(findings);
+    }
+
+    /// Completes the placer's findings with those of the check.
+    pub(crate) fn set_check(&mut self, mut check: PlacementCheck) {
+        let mut own = self.findings().to_vec();
         // Only the check knows whether the growth is allowed.
-        self.warnings.retain(|warning| warning.kind != WarningKind::ProtectedTopic);
-        let unplaced: BTreeSet<_> =
-            self.details().unplaced.into_iter().map(|it| it.topic).collect_by_insertion();
-        let (own, mut narrow) = (self.warnings.len(), 0_u64);
-        let manual: BTreeSet<String> =
-            self.placed().filter(|(_, it)| it.manual).map(|(name, _)| name.into()).collect_by_insertion();
-        let mut broken = Vec::new();
-        // Too few racks are only an info of the check, but whoever places a topic there should see it.
-        let is_shown = |it: &&Finding| {
-            it.severity > Severity::Info
-                || matches!(it.code, FindingCode::PodRacksNarrow | FindingCode::RackRetiring)
-        };
-        for finding in check.findings.iter().filter(is_shown) {
-            let Some(kind) = kind_of(finding) else { continue };
-            let covers = |it: &PlacementWarning| {
-                it.kind == kind && finding.brokers.iter().all(|id| it.brokers.contains(id))
-            };
-            let is_empty = |name: &str| unplaced.contains(name);
-            if kind == WarningKind::RacksNarrow {
-                narrow += 1;
-            } else if kind == WarningKind::IsolationBroken {
-                // A placer breaks only a rule that it has reported as ignored.
-                if finding.topic.as_deref().is_some_and(|name| manual.contains(name)) {
-                    broken.push(finding);
-                }
-            } else if !(self.warnings.iter().take(own).any(covers)
-                || finding.topic.as_deref().is_some_and(is_empty))
-            {
-                self.warnings.push(PlacementWarning::of_finding(kind, finding));
-            }
-        }
-        for of_topic in broken.chunk_by(|left, right| left.topic == right.topic) {
-            let [first, others @ ..] = of_topic else { continue };
-            let mut warning = PlacementWarning::of_finding(WarningKind::IsolationBroken, first);
-            if !others.is_empty() {
-                warning.message = format!("{} (and {} more)", warning.message, others.len());
-            }
-            self.warnings.push(warning);
-        }
-        if narrow > 0 {
-            let message = format!(
-                "replicas of {} share a rack, although the cluster has brokers in others",
-                count_of("partition", narrow)
-            );
-            self.warnings.push(PlacementWarning::new(WarningKind::RacksNarrow, message));
-        }
+        own.retain(|finding| finding.code != FindingCode::ProtectedTopic);
+        check.findings = merged(check.findings, own);
+        self.warnings = problems(&check.findings);
         self.check = Check::Done(check);
     }
 }
 
-/// Returns the kind of warning for a finding, or `None` if the placer's own warnings or the notes cover it.
-pub(super) fn kind_of(finding: &Finding) -> Option<WarningKind> {
-    match finding.code {
-        FindingCode::DrainedBroker | FindingCode::LogDirectoryFailed | FindingCode::UnavailableBroker
-            if finding.severity == Severity::Warning =>
-        {
-            Some(WarningKind::UnavailableBrokersListed)
-        }
-        FindingCode::UnavailableBroker | FindingCode::UnknownPartition => Some(WarningKind::CreationRejected),
-        code => WarningKind::ALL.iter().copied().find(|kind| kind.name() == code.name()),
-    }
+/// Returns the findings with those of the others that they do not cover, the most severe first.
+pub(crate) fn merged(mut findings: Vec<Finding>, mut others: Vec<Finding>) -> Vec<Finding> {
+    let mut covered: Vec<_> = findings.iter().map(|it| (it.code, it.severity)).collect();
+    covered.dedup();
+    others.retain(|it| !covered.iter().any(|(code, severity)| *code == it.code && *severity >= it.severity));
+    findings.append(&mut others);
+    Counts::ordered(&mut findings);
+    findings
 }

@@ -7,13 +7,10 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{
-    report::{ExistingTopic, TopicDifference},
-    warning::{PlacementWarning, WarningKind},
-};
+use super::report::{ExistingTopic, TopicDifference};
 use crate::{
     cluster::BrokerId,
-    error::{listed, plural},
+    error::listed,
     findings::{Finding, FindingCode},
     formats::Joined,
     sorting::CollectByInsertion as _,
@@ -27,7 +24,6 @@ const ASSIGNMENT: &str = "replicaAssignment";
 #[derive(Debug, Default)]
 pub(crate) struct Comparison {
     pub(crate) existing: Vec<ExistingTopic>,
-    pub(crate) growing: Vec<String>,
     /// The names of the configs that the inputs do not show.
     unknown: BTreeSet<String>,
 }
@@ -39,10 +35,8 @@ impl Comparison {
         let mut differ = |name: &str, current: String, desired: String| {
             differences.push(TopicDifference { name: name.into(), current, desired });
         };
-        match desired.partitions {
-            Some(wanted) if wanted < count => differ("partitions", count.to_string(), wanted.to_string()),
-            Some(wanted) if wanted > count => self.growing.push(topic.name.clone()),
-            _ => {}
+        if let Some(wanted) = desired.partitions.filter(|wanted| *wanted < count) {
+            differ("partitions", count.to_string(), wanted.to_string());
         }
         if let Some(wanted) = desired.replication_factor.map(|it| usize::from(it.unsigned_abs()))
             && let Some(other) =
@@ -71,37 +65,27 @@ impl Comparison {
         self.existing.push(ExistingTopic { name: topic.name.clone(), differences });
     }
 
-    pub(crate) fn warnings(&self) -> Vec<PlacementWarning> {
-        let mut warnings = Vec::new();
-        if !self.growing.is_empty() {
-            let message = format!(
-                "topic{} {}: adding partitions changes the partition of existing keys, and cannot be undone",
-                plural(self.growing.len()),
-                listed(&self.growing)
-            );
-            warnings.push(
-                PlacementWarning::new(WarningKind::KeysMove, message).with_topics(self.growing.clone()),
-            );
-        }
+    /// Reports the differences, and the configs that could not be compared.
+    pub(crate) fn findings(&self) -> Vec<Finding> {
+        let mut findings = Vec::new();
         for ExistingTopic { name, differences } in
             self.existing.iter().filter(|it| !it.differences.is_empty())
         {
             let message =
                 format!("topic {name}: {}; this is left as it is", listed(differences.iter().map(describe)));
-            warnings.push(
-                PlacementWarning::new(WarningKind::TopicDiffers, message).with_topics([name.clone()].into()),
+            findings.push(
+                Finding::warning(FindingCode::TopicDiffers, message).with_topics([name.clone()].into()),
             );
         }
-        warnings
-    }
-
-    pub(crate) fn note(&self) -> Option<Finding> {
         let message = format!(
             "not compared, because the inputs do not show them for every existing topic: {}; check their spelling, \
              and read all configs from the live cluster, or add the output of kafka-configs --describe --all",
             listed(self.unknown.iter().map(|name| brief(name)))
         );
-        (!self.unknown.is_empty()).then(|| Finding::note(FindingCode::ConfigsUnknown, message))
+        findings.extend(
+            (!self.unknown.is_empty()).then(|| Finding::warning(FindingCode::ConfigsUnknown, message)),
+        );
+        findings
     }
 }
 

@@ -6,54 +6,56 @@ use super::{
     request::{Algorithm, PlaceRequest},
     topic::TopicAnswer,
     uneven_racks::uneven_racks,
-    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     analysis::{BrokerIndex, VACUOUS, brokers_by_pod, unknown_name},
     cluster::{Broker, Cluster},
     error::{listed, plural},
+    findings::{Finding, FindingCode, Severity},
     placement::{Eligibility, IsolationRules},
     state::ids_where,
     value::brief,
 };
 
 /// What the brokers and rules alone call for.
-pub(crate) fn of_cluster(
-    request: &PlaceRequest,
-    cluster: &Cluster,
-    rules: &IsolationRules,
-) -> Vec<PlacementWarning> {
+pub(crate) fn of_cluster(request: &PlaceRequest, cluster: &Cluster, rules: &IsolationRules) -> Vec<Finding> {
     let mut warnings = Vec::new();
     if request.rack_aware && cluster.racks_unknown() {
-        warnings.push(PlacementWarning::new(
-            WarningKind::RacksUnknown,
+        warnings.push(Finding::warning(
+            FindingCode::RacksUnknown,
             "racks are unknown: this input does not include them, so replicas of one partition may share a rack",
         ));
     }
     let is_striped = request.algorithm == Algorithm::Striped;
     let has_rack = |broker: &Broker| broker.rack.name().is_some();
-    let mut about = |code, matching: &dyn Fn(&Broker) -> bool, what| {
-        warnings.extend(PlacementWarning::about_brokers(code, ids_where(cluster.brokers(), matching), what));
+    let mut about = |matching: &dyn Fn(&Broker) -> bool, finding: Finding| {
+        warnings.extend(finding.about(ids_where(cluster.brokers(), matching)));
     };
     if is_striped && request.rack_aware && cluster.brokers().iter().any(has_rack) {
         about(
-            WarningKind::RacksIncomplete,
             &|broker| !has_rack(broker),
-            "no rack; brokers without a rack count as one additional rack",
+            Finding::warning(
+                FindingCode::RacksIncomplete,
+                "no rack; brokers without a rack count as one additional rack",
+            ),
         );
     }
     if is_striped {
         about(
-            WarningKind::UnusableBrokers,
             &|broker| !broker.is_usable(),
-            "shutting down or cordoned, so no replica is placed there",
+            Finding::info(
+                FindingCode::UnusableBrokers,
+                "shutting down or cordoned, so no replica is placed there",
+            ),
         );
     }
     if !rules.as_slice().is_empty() {
         about(
-            WarningKind::PodlessBrokers,
             &|broker| broker.pod.is_none() && (broker.is_usable() || !is_striped),
-            "no pod, and therefore part of every pod; isolation is partial",
+            Finding::warning(
+                FindingCode::PodlessBrokers,
+                "no pod, and therefore part of every pod; isolation is partial",
+            ),
         );
     }
     warnings
@@ -64,7 +66,7 @@ pub(crate) fn of_placement(
     request: &PlaceRequest,
     eligibility: &Eligibility<'_>,
     topics: &[TopicAnswer],
-) -> Vec<PlacementWarning> {
+) -> Vec<Finding> {
     let mut warnings = Vec::new();
     let pods = brokers_by_pod(&request.brokers);
     for rule in eligibility.ignored_rules() {
@@ -73,34 +75,46 @@ pub(crate) fn of_placement(
         } else {
             format!("a rule is ignored: {}", unknown_name("pod", &rule.pod, &pods))
         };
-        warnings.push(PlacementWarning::new(WarningKind::RuleIgnored, message).with_pod(&rule.pod));
+        warnings.push(Finding::new(FindingCode::RuleIgnored, Severity::Error, message).with_pod(&rule.pod));
     }
     if eligibility.is_vacuous() {
-        warnings.push(PlacementWarning::new(WarningKind::VacuousIsolation, VACUOUS));
+        warnings.push(Finding::warning(FindingCode::VacuousIsolation, VACUOUS));
     }
-    let (mut empty, mut unmatched) = (Vec::new(), Vec::new());
+    let (mut empty, mut unmatched, mut grown) = (Vec::new(), Vec::new(), Vec::new());
     for topic in topics {
         let Ok(outcome) = &topic.outcome else { continue };
         if outcome.specs.iter().all(|spec| spec.count == 0) {
             empty.push(topic.name.clone());
-        } else if outcome.confined.iter().all(|count| *count == 0) && !eligibility.exempts(&topic.name) {
+            continue;
+        }
+        if outcome.assignment.start() > 0 {
+            grown.push(topic.name.clone());
+        }
+        if outcome.confined.iter().all(|count| *count == 0) && !eligibility.exempts(&topic.name) {
             unmatched.push(topic.name.clone());
         }
     }
     if eligibility.active_rules().is_empty() {
         unmatched.clear();
     }
-    for (code, names, what) in [
-        (WarningKind::EmptyTopic, empty, "no partitions; Kafka rejects such a topic"),
+    for (code, severity, names, what) in [
+        (FindingCode::EmptyTopic, Severity::Warning, empty, "no partitions; Kafka rejects such a topic"),
         (
-            WarningKind::NoIsolatedPartition,
+            FindingCode::KeysMove,
+            Severity::Info,
+            grown,
+            "adding partitions changes the partition of existing keys, and cannot be undone",
+        ),
+        (
+            FindingCode::NoIsolatedPartition,
+            Severity::Info,
             unmatched,
             "no new partition matches a rule, so none is placed in an isolated pod",
         ),
     ] {
         if !names.is_empty() {
             let message = format!("topic{} {}: {what}", plural(names.len()), listed(&names));
-            warnings.push(PlacementWarning::new(code, message).with_topics(names));
+            warnings.push(Finding::new(code, severity, message).with_topics(names));
         }
     }
     if request.rack_aware {
@@ -112,7 +126,7 @@ pub(crate) fn of_placement(
 }
 
 /// Warns of the fenced brokers that received replicas.
-pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<PlacementWarning> {
+pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<Finding> {
     let fenced = BrokerIndex::of(ids_where(cluster.brokers(), |broker: &Broker| broker.fenced));
     let mut used = vec![false; fenced.ids().len()];
     let mut left = used.len();
@@ -125,22 +139,20 @@ pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<Pla
             *used = true;
         }
     }
-    PlacementWarning::about_brokers(
-        WarningKind::UnavailableBrokersListed,
-        fenced.ids().iter().zip(used).filter(|(_, used)| *used).map(|(id, _)| *id).collect(),
-        "fenced, but assigned replicas; those partitions start under-replicated",
-    )
+    let what = "fenced, but assigned replicas; those partitions start under-replicated";
+    Finding::warning(FindingCode::UnavailableBrokersListed, what)
+        .about(fenced.ids().iter().zip(used).filter(|(_, used)| *used).map(|(id, _)| *id).collect())
 }
 
 /// Warns if the brokers are in several pods that no rule keeps apart.
-pub(crate) fn pods_without_rule(request: &PlaceRequest) -> Option<PlacementWarning> {
+pub(crate) fn pods_without_rule(request: &PlaceRequest) -> Option<Finding> {
     let has_rule =
         request.canary.as_ref().is_some_and(|canary| canary.interval > 0) || !request.rules.is_empty();
     let mut pods = request.brokers.iter().filter_map(|broker| broker.pod.as_deref());
     let first = pods.next()?;
     (!has_rule && pods.any(|pod| pod != first)).then(|| {
-        PlacementWarning::new(
-            WarningKind::PodsWithoutRule,
+        Finding::warning(
+            FindingCode::PodsWithoutRule,
             "the brokers are in several pods and no canary or other rule is given, so partitions are placed in all of them",
         )
     })

@@ -14,7 +14,7 @@
 //!              "exposure": [{"pod": "canary", "confined": {"part": 0, "whole": 2, "percent": "0", "percentNumber": 0},
 //!                            "exposed": {"part": 0, "whole": 2, "percent": "0", "percentNumber": 0}}]}],
 //!  "load": [{"broker": 1, "rack": null, "pod": "stable", "leaders": 1, "replicas": 2}],
-//!  "warnings": [{"code": "NO_ISOLATED_PARTITION", "message": "...", "topics": ["orders"]}]}
+//!  "warnings": []}
 //! ```
 //!
 //! A topic that failed under `errors: "report"` has `name` and `error` alone. `eligible` of a spec is a place in
@@ -32,7 +32,6 @@ use super::{
     request::spread_name,
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
-    warning::PlacementWarning,
 };
 use crate::{
     analysis::{BrokerLoad, Finding, NotChecked, Overview, Verdict},
@@ -94,8 +93,8 @@ pub(crate) struct PlacementData<'a, const FULL: bool> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<BrokerLoad>", !skip_serializing_if))]
     load: Option<Vec<BrokerLoad>>,
-    /// Warnings to review before using the result.
-    warnings: &'a [PlacementWarning],
+    /// The errors and warnings among the findings. Without `findings`, only those that the placer reports.
+    warnings: &'a [Finding],
     /// Notes about the input. Omitted if there are none.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     notes: &'a [Finding],
@@ -119,7 +118,7 @@ pub(crate) struct PlacementData<'a, const FULL: bool> {
     /// and the JSON of a request with only brokers and rules leaves it out.
     #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
     verdict: Option<Verdict>,
-    /// The findings that `validate` reports for the placement.
+    /// What the placer reports, and what `validate` reports for the placement.
     #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
     findings: Option<Vec<Finding>>,
     /// The checks that were skipped for lack of input.

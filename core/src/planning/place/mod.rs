@@ -18,4 +18,3 @@ pub(crate) mod selection;
 mod stored;
 pub(crate) mod topic;
 pub(crate) mod uneven_racks;
-pub(crate) mod warning;

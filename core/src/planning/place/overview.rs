@@ -2,13 +2,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{
-    checked::kind_of,
-    report::PlacementCheck,
-    request::Algorithm,
-    result::Placement,
-    warning::{PlacementWarning, WarningKind},
-};
+use super::{report::PlacementCheck, request::Algorithm, result::Placement};
 use crate::{
     analysis::{Overview, OverviewLine, Problems, Severity, Share},
     error::count_of,
@@ -32,15 +26,16 @@ impl Placement {
     #[doc(hidden)]
     #[must_use]
     pub fn overview_with(&self, check: &PlacementCheck) -> Overview {
-        let problems = Problems { findings: &check.findings, causes: &[] };
+        let mut shown = check.findings.clone();
+        // Most topics are shorter than the canary interval, which needs no action.
+        shown.retain(|it| it.code != FindingCode::NoIsolatedPartition);
+        let problems = Problems { findings: &shown, causes: &[] };
         let mut lines = Vec::new();
         lines.extend(self.placer_line());
         lines.extend(self.replicas_line());
         lines.extend(self.load_line());
         lines.extend(self.isolation_lines());
         lines.extend(self.existing_line());
-        lines.extend(self.warning_lines(check));
-        lines.extend(OverviewLine::input_doubts(&self.notes));
         let ignored = self.notes.iter().filter(|note| note.code == FindingCode::FieldsIgnored);
         lines.extend(ignored.map(|note| OverviewLine::new("files", &note.message)));
         let verdict = problems.verdict("the checks have found no problem", &lines);
@@ -156,44 +151,6 @@ impl Placement {
         let grown = self.placed().filter(|(_, topic)| topic.assignment.start() > 0).count();
         let text = format!("{} of the files, {grown} to grow", count_of("topic", existing));
         Some(OverviewLine::new("existing", text))
-    }
-
-    /// Returns one line for each kind of warning that no finding stands for.
-    fn warning_lines(&self, check: &PlacementCheck) -> Vec<OverviewLine> {
-        let mut lines = Vec::new();
-        for kind in WarningKind::ALL.iter().copied() {
-            let mut warnings = self.warnings.iter().filter(|it| it.kind == kind);
-            let Some(PlacementWarning { message, .. }) = warnings.next() else { continue };
-            // Most topics are shorter than the canary interval, which needs no action.
-            if kind == WarningKind::NoIsolatedPartition
-                || check.findings.iter().any(|it| kind_of(it) == Some(kind))
-            {
-                continue;
-            }
-            let text = match warnings.count() {
-                0 => message.clone(),
-                more => format!("{message} (and {more} more)"),
-            };
-            lines.push(OverviewLine::new(label_of(kind), text).marked(Some(Severity::Warning)));
-        }
-        lines
-    }
-}
-
-/// Returns what a warning is about.
-const fn label_of(kind: WarningKind) -> &'static str {
-    use WarningKind as Kind;
-    match kind {
-        Kind::RacksUnknown | Kind::RacksIncomplete | Kind::UnevenRacks => "racks",
-        Kind::UnusableBrokers | Kind::UnavailableBrokersListed => "availability",
-        Kind::PodlessBrokers
-        | Kind::RuleIgnored
-        | Kind::VacuousIsolation
-        | Kind::PodsWithoutRule
-        | Kind::RuleUnknown => "pods",
-        Kind::KeysMove => "keys",
-        Kind::TopicDiffers => "differences",
-        _ => "topics",
     }
 }
 

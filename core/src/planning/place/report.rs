@@ -50,7 +50,7 @@ pub struct TopicDifference {
     pub desired: String,
 }
 
-/// What `validate` reports for a placement on the cluster that it was made for.
+/// What the placer reports, and what `validate` reports for a placement on the cluster that it was made for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PlacementCheck {
@@ -64,11 +64,7 @@ impl PlacementCheck {
     /// Returns `Fine` if there is no error or warning.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
-        if self.findings.iter().all(|it| it.severity == Severity::Info) {
-            Verdict::Fine
-        } else {
-            Verdict::Findings
-        }
+        Verdict::of(&self.findings)
     }
 
     /// Reports rules that conflict. The placer does not notice them if it ignores one for lack of usable brokers.
@@ -85,5 +81,7 @@ pub(crate) enum Check {
     Deferred {
         rules: IsolationRules,
         rack_aware: bool,
+        /// The placer's own findings.
+        findings: Vec<Finding>,
     },
 }

@@ -8,15 +8,15 @@ use super::{
     report::{Balance, Check, ExistingTopic},
     request::{Algorithm, BALANCED, PlaceRequest},
     topic::{TopicAnswer, TopicPlacement},
-    warning::PlacementWarning,
 };
 use crate::{
     analysis::{BrokerIndex, BrokerLoad},
     cluster::{BrokerId, Cluster},
     error::Error,
-    findings::Finding,
+    findings::{Finding, problems},
     formats::{self, check_whole, one_topic, placed_client_call},
     placement::{Eligibility, EligibleSet, IsolationRules, Spread},
+    planning::export::{refuse_error, refuse_loss},
     sorting::OrderBy as _,
     state::{Details, PlacementDetails, Plan, Row, Unplaced},
 };
@@ -34,7 +34,7 @@ use crate::{
 ///              "exposure": [{"pod": "canary", "confined": {"part": 0, "whole": 2, "percent": "0"},
 ///                            "exposed": {"part": 0, "whole": 2, "percent": "0"}}]}],
 ///  "load": [{"broker": 1, "rack": null, "pod": "stable", "leaders": 1, "replicas": 2}],
-///  "warnings": [{"code": "NO_ISOLATED_PARTITION", "message": "...", "topics": ["orders"]}]}
+///  "warnings": []}
 /// ```
 ///
 /// A topic that failed with `errors: "report"` has only `name` and `error`. A spec's `eligible` is an index into the
@@ -54,9 +54,9 @@ pub struct Placement {
     pub isolated_pods: Vec<String>,
     /// The topics, in the order of the request.
     pub topics: Vec<TopicAnswer>,
-    /// Warnings to review before using the placement.
-    pub warnings: Vec<PlacementWarning>,
-    /// Notes about the input.
+    /// The errors and warnings among the findings. While the [`check`](Self::check) is deferred, only the placer's.
+    pub warnings: Vec<Finding>,
+    /// Notes about the input that cast no doubt on the result.
     pub notes: Vec<Finding>,
     /// The cluster's load before and after, if the brokers were chosen by it and not by Kafka's placer.
     pub balance: Option<Balance>,
@@ -67,6 +67,7 @@ pub struct Placement {
     pub(crate) allows_protected_growth: bool,
     pub(crate) max_disk_percent: Option<u32>,
     pub(crate) check: Check,
+    pub(crate) allows_errors: bool,
     /// Whether the JSON has the check and the cluster id. That of a bare request is the same as from `podstripe/place`.
     pub(crate) shows_check: bool,
     pub(crate) brokers: Cluster,
@@ -112,7 +113,7 @@ impl Placement {
         rules: &IsolationRules,
         eligibility: &Eligibility<'_>,
         topics: Vec<TopicAnswer>,
-        warnings: Vec<PlacementWarning>,
+        findings: Vec<Finding>,
     ) -> Self {
         Self {
             seed: None,
@@ -121,7 +122,7 @@ impl Placement {
             eligible: eligibility.sets().to_vec(),
             isolated_pods: eligibility.active_rules().iter().map(|rule| rule.pod.clone()).collect(),
             topics,
-            warnings,
+            warnings: problems(&findings),
             notes: Vec::new(),
             balance: None,
             existing: None,
@@ -130,7 +131,8 @@ impl Placement {
             shows_check: false,
             allows_protected_growth: false,
             max_disk_percent: None,
-            check: Check::Deferred { rules: rules.clone(), rack_aware: request.rack_aware },
+            check: Check::Deferred { rules: rules.clone(), rack_aware: request.rack_aware, findings },
+            allows_errors: false,
         }
     }
 
@@ -227,21 +229,43 @@ impl Placement {
         PodIndex::new(self.brokers.brokers(), &self.isolated_pods, &self.eligible)
     }
 
+    /// Lets the exports succeed although the placement has an error, or although they leave out its configs.
+    #[must_use]
+    pub fn allow_errors(self) -> Self {
+        Self { allows_errors: true, ..self }
+    }
+
+    /// Rejects the export of a placement that has an error, or whose configs the format cannot hold.
+    fn check_export(&self, holds_configs: impl Fn(&str) -> bool) -> Result<(), Error> {
+        if self.allows_errors {
+            return Ok(());
+        }
+        refuse_error(self.first_error().as_deref())?;
+        refuse_loss(&self.details(), &holds_configs)
+    }
+
     /// Returns the placed topics as a reassignment plan, exactly as Kafka's tool prints it. See
     /// [`formats::reassignment_json`].
-    #[must_use]
-    pub fn to_reassignment_json(&self) -> String {
-        formats::reassignment_json(self.rows())
+    ///
+    /// # Errors
+    /// Returns `EXPORT_REFUSED` if the placement has an error or configs; see [`allow_errors`](Self::allow_errors).
+    pub fn to_reassignment_json(&self) -> Result<String, Error> {
+        self.check_export(|_| false)?;
+        Ok(formats::reassignment_json(self.rows()))
     }
 
     /// Passes the reassignment plan to `write` in chunks, so that it need not fit in memory.
     ///
     /// # Errors
-    /// Returns the first error of `write`.
-    pub fn write_reassignment_json<E>(&self, write: impl FnMut(&str) -> Result<(), E>) -> Result<(), E> {
+    /// The outer error is that of [`to_reassignment_json`](Self::to_reassignment_json), and the inner one the first of `write`.
+    pub fn write_reassignment_json<E>(
+        &self,
+        write: impl FnMut(&str) -> Result<(), E>,
+    ) -> Result<Result<(), E>, Error> {
+        self.check_export(|_| false)?;
         let mut topics: Vec<_> = self.placed().collect();
         topics.order_by_key(|(topic, _)| *topic);
-        formats::write_reassignment(topics.into_iter().flat_map(rows_of), write)
+        Ok(formats::write_reassignment(topics.into_iter().flat_map(rows_of), write))
     }
 
     /// Returns the placed partitions as a plan, for `ClusterModel::validate` and `ClusterModel::after`.
@@ -261,7 +285,8 @@ impl Placement {
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` if the topic is unknown or ambiguous, or if the placement extends a topic whose partitions
-    /// are unknown, because the argument starts at partition 0. Returns the topic's error if it was not placed.
+    /// are unknown, because the argument starts at partition 0. Returns the topic's error if it was not placed, and
+    /// `EXPORT_REFUSED` if the placement has an error or the topic has configs.
     pub fn to_replica_assignment(&self, topic: Option<&str>) -> Result<String, Error> {
         let name = one_topic("topic", self.topics.iter().map(|topic| topic.name.as_str()), topic)?;
         let failed = self.topics.iter().find(|topic| topic.name == name);
@@ -269,7 +294,8 @@ impl Placement {
             return Err(error.clone());
         }
         let rows: Vec<Row<'_>> = self.rows().into_iter().filter(|row| row.topic == name).collect();
-        whole_assignment(&rows, self.topic(name).map_or(&[], |topic| &topic.existing_replicas))
+        let text = whole_assignment(&rows, self.topic(name).map_or(&[], |topic| &topic.existing_replicas))?;
+        self.check_export(|other| other != name).map(|()| text)
     }
 
     /// Returns the placed topics as the argument of a client call. See [`formats::client_call`].
@@ -277,9 +303,11 @@ impl Placement {
     /// For desired topics, a creation has only the new topics, and a growth only those that exist.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` if the client or call is unknown or does not support these topics.
+    /// Returns `INVALID_REQUEST` if the client or call is unknown or does not support these topics, and
+    /// `EXPORT_REFUSED` if the placement has an error.
     pub fn to_client_call(&self, client: &str, call: &str) -> Result<String, Error> {
-        placed_client_call(client, call, &self.rows(), &self.details(), self.existing.is_some())
+        let text = placed_client_call(client, call, &self.rows(), &self.details(), self.existing.is_some())?;
+        self.check_export(|_| true).map(|()| text)
     }
 }
 

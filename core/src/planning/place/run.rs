@@ -12,7 +12,6 @@ use super::{
     request::{Algorithm, OnError, PlaceRequest, TopicRequest},
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
-    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     analysis::{BrokerIndex, protected_topic},
@@ -249,8 +248,7 @@ pub(crate) fn run(
         warnings.extend(on_fenced(&ready.cluster, &topics));
         warnings.extend(pods_without_rule(request));
         for topic in &request.topics {
-            let finding = protected_topic(&topic.name, None, topic.start_partition > 0, false);
-            warnings.extend(finding.map(|it| PlacementWarning::of_finding(WarningKind::ProtectedTopic, &it)));
+            warnings.extend(protected_topic(&topic.name, None, topic.start_partition > 0, false));
         }
     }
     Ok(Placement::new(request, &ready.rules, eligibility, topics, warnings))

@@ -2,7 +2,7 @@
 //!
 //! The JSON of a result is for reading, and leaves out what it derives from. This form has every field, so a placement
 //! opens unchanged whatever the placers do later. A field that is added needs `#[serde(default)]`, and any other change a
-//! new version. `tests/compat/placements-1.pickle` is the fixture.
+//! new version. `tests/compat/placements-*.pickle` are the fixtures.
 
 use alloc::{
     string::{String, ToString as _},
@@ -16,7 +16,6 @@ use super::{
     request::Algorithm,
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
-    warning::{PlacementWarning, WarningCode, WarningKind},
 };
 use crate::{
     analysis::{BrokerDisk, BrokerLoad, Finding, FindingCode, NotChecked, Severity},
@@ -30,7 +29,7 @@ use crate::{
 impl Placement {
     /// The version of the form that [`to_stored`](Self::to_stored) writes.
     #[doc(hidden)]
-    pub const STORED_VERSION: u32 = 1;
+    pub const STORED_VERSION: u32 = 2;
 
     /// Returns the whole placement as text.
     #[doc(hidden)]
@@ -43,8 +42,11 @@ impl Placement {
     #[doc(hidden)]
     pub fn from_stored(version: u32, text: &str) -> Result<Self, Error> {
         let invalid = |what: &dyn Display| refused("placement", ErrorCode::ParseError, what, &version);
-        if version != Self::STORED_VERSION {
-            return Err(invalid(&format_args!("expected version {}, got {version}", Self::STORED_VERSION)));
+        if !(1..=Self::STORED_VERSION).contains(&version) {
+            return Err(invalid(&format_args!(
+                "expected version 1 to {}, got {version}",
+                Self::STORED_VERSION
+            )));
         }
         let form = serde_json::from_str(text).map_err(|cause| invalid(&cause))?;
         Self::restore(form).ok_or_else(|| invalid(&"it is damaged, or a newer release has stored it"))
@@ -137,26 +139,21 @@ named! {
     Spread: Spread::NAMES.map(|(_, spread)| spread),
     ErrorCode: ErrorCode::ALL,
     FindingCode: FindingCode::ALL,
-    WarningCode: WarningCode::ALL,
-    WarningKind: WarningKind::ALL,
 }
 
 structs! {
     Placement as PlacementForm {
         seed: Option<i64>, algorithm: Algorithm, spread: Spread, brokers: Cluster, eligible: Vec<EligibleSet>,
-        isolated_pods: Vec<String>, topics: Vec<TopicAnswer>, warnings: Vec<PlacementWarning>, notes: Vec<Finding>,
+        isolated_pods: Vec<String>, topics: Vec<TopicAnswer>, warnings: Vec<Finding>, notes: Vec<Finding>,
         balance: Option<Balance>, existing: Option<Vec<ExistingTopic>>,
         #[serde(default)] cluster_id: Option<String>,
         #[serde(default)] allows_protected_growth: bool,
         #[serde(default)] max_disk_percent: Option<u32>,
         #[serde(default)] check: Check,
         #[serde(default)] shows_check: bool,
+        #[serde(default)] allows_errors: bool,
     }
     PlacementCheck as CheckForm { findings: Vec<Finding>, not_checked: Vec<NotChecked> }
-    Finding as FindingForm {
-        code: FindingCode, severity: Severity, message: String, topic: Option<String>, partition: Option<i32>,
-        brokers: Vec<BrokerId>, cause: Option<FindingCode>,
-    }
     Broker as BrokerForm {
         id: BrokerId, rack: Rack, pod: Option<String>, fenced: bool, in_controlled_shutdown: bool, cordoned: bool,
     }
@@ -172,10 +169,6 @@ structs! {
     Body as ErrorForm {
         code: ErrorCode, message: Sentence, field: Option<Sentence>, value: Option<String>, topic: Option<String>,
         needs: Option<&'static str>, pods: Vec<String>, numbers: Vec<(&'static str, i64)>,
-    }
-    PlacementWarning as WarningForm {
-        code: WarningCode, kind: WarningKind, message: String, pod: Option<String>, topics: Vec<String>,
-        brokers: Vec<BrokerId>,
     }
     Balance as BalanceForm { before: Vec<BrokerLoad>, after: Vec<BrokerLoad>, disks: Vec<BrokerDisk> }
     BrokerLoad as LoadForm {
@@ -219,7 +212,7 @@ converted! {
     // `to_stored` adds the check. A form without one is checked against its brokers alone.
     [Check] as Option<CheckForm>: |_| None, |form| match form {
         Some(form) => PlacementCheck::restore(form).map(Self::Done),
-        None => Some(Self::Deferred { rules: IsolationRules::default(), rack_aware: false }),
+        None => Some(Self::Deferred { rules: IsolationRules::default(), rack_aware: false, findings: Vec::new() }),
     };
     [NotChecked] as usize: |check| Self::OF_PLACEMENTS.iter().position(|it| it == check).unwrap_or(usize::MAX),
         |index| Self::OF_PLACEMENTS.get(index).copied();
@@ -234,6 +227,43 @@ converted! {
     [Rack] as RackForm:
         |rack| RackForm { is_known: *rack != Self::Unknown, name: rack.name().map(Into::into) },
         |form| Some(if form.is_known { form.name.map_or(Self::None, Self::Named) } else { Self::Unknown });
+}
+
+/// In version 1, warnings and notes have no severity, and the code of a warning may be in `kind`.
+#[derive(Serialize, Deserialize)]
+struct FindingForm {
+    code: String,
+    #[serde(skip_serializing)]
+    kind: Option<String>,
+    severity: Option<u8>,
+    message: String,
+    topic: Option<String>,
+    partition: Option<i32>,
+    #[serde(default)]
+    brokers: Vec<BrokerId>,
+    cause: Option<String>,
+    pod: Option<String>,
+    #[serde(default)]
+    topics: Vec<String>,
+}
+
+impl Store for Finding {
+    type Form = FindingForm;
+
+    fn store(&self) -> FindingForm {
+        let Self { code, severity, message, topic, partition, brokers, cause, pod, topics } = self.clone();
+        let (code, severity, cause) = (code.store(), Some(severity.store()), cause.store());
+        FindingForm { code, kind: None, severity, message, topic, partition, brokers, cause, pod, topics }
+    }
+
+    fn restore(form: FindingForm) -> Option<Self> {
+        let FindingForm { code, kind, severity, message, topic, partition, brokers, cause, pod, topics } =
+            form;
+        let implied = if kind.is_some() { Severity::Warning } else { Severity::Info };
+        let severity = severity.map_or(Some(implied), Severity::restore)?;
+        let (code, cause) = (Store::restore(kind.unwrap_or(code))?, Store::restore(cause)?);
+        Some(Self { code, severity, message, topic, partition, brokers, cause, pod, topics })
+    }
 }
 
 #[derive(Serialize, Deserialize)]

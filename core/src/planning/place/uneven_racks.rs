@@ -6,12 +6,12 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     request::{Algorithm, PlaceRequest},
     topic::TopicAnswer,
-    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     analysis::{BrokerIndex, NamedBrokers, brokers_by_rack, set_words, times},
     cluster::BrokerId,
     error::{count_of, plural},
+    findings::{Finding, FindingCode, Severity},
     placement::EligibleSet,
     state::ids_where,
     value::brief,
@@ -25,7 +25,7 @@ pub(crate) fn uneven_racks(
     (at, set): (usize, &EligibleSet),
     several: bool,
     topics: &[TopicAnswer],
-) -> Option<PlacementWarning> {
+) -> Option<Finding> {
     let index = BrokerIndex::new(set.brokers.iter().copied());
     let mut racks = brokers_by_rack(&request.brokers);
     for rack in &mut racks {
@@ -84,7 +84,9 @@ pub(crate) fn uneven_racks(
         rack_of(*most_at),
         plural(usize::try_from(partitions).unwrap_or(usize::MAX)),
     );
-    let warning = PlacementWarning::new(WarningKind::UnevenRacks, message).with_brokers(few);
+    // Racks that are as even as the number of brokers allows differ by a factor of two at most.
+    let severity = if many.len() > 2 * few.len() { Severity::Warning } else { Severity::Info };
+    let warning = Finding::new(FindingCode::UnevenRacks, severity, message).with_brokers(few);
     Some(match &set.pod {
         Some(pod) => warning.with_pod(pod),
         None => warning,

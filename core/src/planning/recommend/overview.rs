@@ -24,7 +24,6 @@ impl Recommendation {
         if self.findings.iter().any(|it| it.code == FindingCode::QuorumUnknown) {
             not_checked.retain(|check| *check != NotChecked::QUORUM);
         }
-        let doubts = OverviewLine::input_doubts(&self.notes);
         let keeps_current = self.choices.iter().any(|it| it.tradeoff == Tradeoff::Current);
         let recommended = self.choices.len();
         let all = self.choices.iter_mut().chain(&mut self.nearest).chain(&mut self.current);
@@ -50,7 +49,6 @@ impl Recommendation {
             if choice.tradeoff != Tradeoff::Current {
                 lines.extend(self.leader_canary.as_ref().map(LeaderCanary::line));
             }
-            lines.extend_from_slice(&doubts);
             choice.overview = Overview::new(headline, lines, not_checked.clone(), problems);
         }
         let best = self.choices.first();
@@ -68,11 +66,10 @@ impl Recommendation {
                 let headline = format!("{reason}; use a leader canary, such as broker {}", canary.broker);
                 let mut lines = canary.overview.lines.clone();
                 lines.extend(best.map(RecommendedChoice::line));
-                lines.extend(doubts);
                 Overview::new(headline, lines, not_checked, problems)
             }
             (None, Some(best)) => best.overview.clone(),
-            (None, None) => Overview::new(NO_POD.into(), doubts, not_checked, problems),
+            (None, None) => Overview::new(NO_POD.into(), Vec::new(), not_checked, problems),
         };
     }
 }

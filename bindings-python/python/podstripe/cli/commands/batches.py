@@ -12,7 +12,7 @@ from ... import Batches
 from ..._atomic import replacing
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, MinIsr
-from ..framework.command import AllRows, AsJson, FailOn, Result, command
+from ..framework.command import AllowErrors, AllRows, AsJson, FailOn, Ignore, Result, command, noting_refusal
 from ..framework.groups import Without
 from ..framework.options import LIMITS, OUTPUT, number, option
 from ..framework.rules import DisableRackAware
@@ -42,7 +42,7 @@ class Limits:
     max_partitions: MaxPartitions = None
 
 
-@command(FailOn, AsJson, AllRows)
+@command(FailOn, Ignore, AllowErrors, AsJson, AllRows)
 def batches(
     run: Run,
     *,
@@ -88,15 +88,15 @@ def batches(
 
     cluster, whole = options.load_with_plan(run, run.read_argument("plan", plan), "batches")
     answer = cluster.batches(whole, **vars(limits), **throttle_arguments(throttle), half=half, isolated=isolated)
-    files = [] if output_dir is None else _write(answer, output_dir)
-    server = options.source.bootstrap_server
-    return Result(
-        answer,
-        lambda page: write_batches(page, cluster, answer, files, server),
-    )
+    files: list[tuple[Path, Path]] = []
+    result = Result(answer, lambda page: write_batches(page, cluster, answer, files, options.source.bootstrap_server))
+    if output_dir is not None:
+        with noting_refusal(result):
+            files += _write(answer, output_dir, allow_errors=run.allows_errors)
+    return result
 
 
-def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:
+def _write(answer: Batches, folder: Path, *, allow_errors: bool) -> Sequence[tuple[Path, Path]]:
     """Writes the batches and their rollbacks, and returns the two files of each batch."""
     digits = max(3, len(str(len(answer.batches))))
     files = []
@@ -112,7 +112,7 @@ def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:
                 plan, rollback = folder / f"{name}.json", folder / f"{name}-rollback.json"
                 for path, text in {plan: batch.plan, rollback: batch.rollback}.items():
                     temporary = staged.enter_context(replacing(path))
-                    temporary.write_text(text.to_json() + "\n", encoding="utf-8", newline="\n")
+                    temporary.write_text(text.to_json(allow_errors=allow_errors) + "\n", encoding="utf-8", newline="\n")
                 files.append((plan, rollback))
     except OSError as error:
         raise CommandError(f"--output-dir {folder}: {error.strerror}") from error

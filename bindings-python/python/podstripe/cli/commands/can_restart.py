@@ -69,7 +69,7 @@ def can_restart(
         if reason != told:
             say(f"waiting: {(told := reason)}")
         time.sleep(POLL_SECONDS)
-    return Result(check, lambda page: _write(page, check), failed=not check.allowed)
+    return Result(check, lambda page: _write(page, check))
 
 
 def _needs_downtime(check: RestartCheck) -> bool:

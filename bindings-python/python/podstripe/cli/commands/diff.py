@@ -7,7 +7,6 @@ from typing import Annotated
 
 import podstripe
 
-from ..._answer import unbuilt
 from ..framework.cluster import BrokersFile, ClusterOptions, KafkaVersion, Source
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Only
@@ -51,4 +50,4 @@ def diff(
     found = podstripe.diff(
         **plans, half=half, brokers=cluster if cluster.brokers else None, kafka_version=options.kafka_version
     )
-    return Result(found, lambda page: write_diff(page, found), found=bool(unbuilt(found, "partitions")))
+    return Result(found, lambda page: write_diff(page, found))

@@ -6,14 +6,16 @@ from functools import partial
 from typing import Annotated
 
 from ..errors import CommandError
-from ..framework.command import REPORT, Result, command
+from ..framework.command import FINDINGS, Result, command
 from ..framework.options import number
 from ..framework.run import Run
 from ..framework.shared import PlacerOptions, Plot
 from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster, with_cluster_defaults
+from ..layout.page import Page
+from ..layout.remarks import write_warnings
 
 
-@command(*REPORT)
+@command(*FINDINGS)
 def explain(
     run: Run,
     options: PlacementCluster,
@@ -58,10 +60,15 @@ def explain(
     cluster = new.load(run, options)
     new.require_one("--plot draws", plot is not None)
     seeds = None if resonance is None else {"seeds": resonance}
-    call = partial(cluster.explain, **topics, **vars(placer), **choice.arguments(), require_racks=True, resonance=seeds)
+    call = partial(cluster.explain, **topics, **vars(placer), **choice.arguments(), resonance=seeds)
     explained = with_cluster_defaults(call, options.source)
     if plot is not None:
         from ..reports.plot import plot_explanation
 
         plot_explanation(explained, plot)
-    return Result(explained, lambda page: write_reasons(page, cluster.brokers, explained))
+
+    def report(page: Page) -> None:
+        write_reasons(page, cluster.brokers, explained)
+        write_warnings(page, explained.warnings)
+
+    return Result(explained, report)

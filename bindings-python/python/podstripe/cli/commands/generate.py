@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import sys
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
 import podstripe
 
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MeasureWrites, MinIsr
-from ..framework.command import REPORT, AsPlan, AsText, Result, SaveFile, command
+from ..framework.command import EXPORTS, FINDINGS, AsText, Result, command
 from ..framework.groups import Without
 from ..framework.options import file, number
 from ..framework.run import Run
@@ -18,7 +19,7 @@ from ..framework.topic_filter import TopicFilter
 from ..layout.page import Page
 
 
-@command(*REPORT, AsText, AsPlan, SaveFile)
+@command(*FINDINGS, AsText, *EXPORTS)
 def generate(
     run: Run,
     *,
@@ -41,7 +42,7 @@ def generate(
 
     On a terminal, shows the changes in the plan. In a pipe, prints the current assignment (keep it for a rollback) and
     the proposed one, in the exact format of kafka-reassign-partitions --generate. Does not modify the cluster. Use - as
-    a FILE to read standard input. Exits with 1 if the sizes show that the plan overfills a disk.
+    a FILE to read standard input.
 
     By default, reassigns all topics across all available brokers. With --log-dirs, the current assignment names the
     real directories, as in Kafka's tool. Unlike that tool, it counts only the target replicas of a partition that is
@@ -56,6 +57,8 @@ def generate(
     \b
       Write a plan for kafka-reassign-partitions.sh --execute:
       podstripe generate ... --seed 42 --reassignment-json > plan.json
+    \b
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.generate import write_proposal
     from ..reports.sections.findings import finding_lines
@@ -65,7 +68,7 @@ def generate(
     if selected is None and topics:
         selected = topics.names({"current": cluster})["current"]
     request = vars(placer) | {"broker_ids": broker_ids, "topics_to_move": selected}
-    request |= {"replication_factor": replication_factor, "require_racks": True}
+    request |= {"replication_factor": replication_factor}
     generated = cluster.generate(**request)
     request["seed"] = generated.seed
     if run.format is None and not sys.stdout.isatty():
@@ -78,12 +81,10 @@ def generate(
     return Result(
         generated,
         report,
-        shows_warnings=True,
         formats={
-            "--text": lambda: cluster.generate_text(**request),
+            "--text": partial(cluster.generate_text, **request),
             "--reassignment-json": generated.to_reassignment_json,
         },
         remarks=[*(() if placer.seed is not None else [f"seed {generated.seed}"]), *finding_lines(generated)],
-        failed=any(cause.code == "DISK_FULL" for cause in generated.causes),
-        saved=lambda: cluster.save_plan(generated.proposed),
+        saved=partial(cluster.save_plan, generated.proposed),
     )

@@ -5,9 +5,8 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Literal
 
-from ..._summary import UNSHOWN
 from ..errors import CommandError
-from ..framework.command import REPORT, AsAssignment, AsPlan, Result, SaveFile, command
+from ..framework.command import EXPORTS, REPORT, AsAssignment, Ignore, Result, command
 from ..framework.options import LIMITS, OUTPUT, number, option
 from ..framework.run import Run
 from ..framework.shared import PlacerOptions
@@ -15,15 +14,13 @@ from ..framework.topic_configs import TopicConfig, configs_of
 from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster, with_cluster_defaults
 from ..io.settings import RULE_OPTIONS, RULE_SWITCHES, typed_arguments
 from ..layout.page import say
+from ..layout.remarks import warning_lines
 
 if TYPE_CHECKING:
     from ... import Placement
 
-EXPECTED = ("KEYS_MOVE", "RACK_RETIRING", UNSHOWN)
-"""The warnings that only describe what was asked for."""
 
-
-@command(*REPORT, AsPlan, AsAssignment, SaveFile)
+@command(Ignore, *REPORT, *EXPORTS, AsAssignment)
 def place(
     run: Run,
     options: PlacementCluster,
@@ -36,7 +33,7 @@ def place(
     ] = None,
     max_disk_percent: Annotated[
         int | None,
-        number("--max-disk-percent", "Disk use above which --balance avoids a broker. [default: 90]", LIMITS),
+        number("--max-disk-percent", "Disk use above which a broker is avoided. [default: 90]", LIMITS),
     ] = None,
     allow_protected_growth: Annotated[
         bool, option("--allow-protected-growth", "Grow a topic although Kafka or a shared service would break.")
@@ -46,17 +43,17 @@ def place(
         Literal["error", "difference", "warning", "never"],
         option(
             "--fail-on",
-            "Exit with 1 on errors, and with difference or warning also on those. KEYS_MOVE and "
-            "NO_ISOLATED_PARTITION do not count.",
+            "Exit with 1 on findings of this severity or higher. difference is like error, but also fails if the "
+            "cluster may differ from the files.",
             OUTPUT,
         ),
-    ] = "never",
+    ] = "warning",
 ) -> Result:
     """Place new topics and partitions.
 
-    Places them as Kafka's controller would, or with --balance by the cluster's load. Shows each partition's replicas,
-    each broker's load, and each topic's exposure to the canary pod. Warns about what Kafka would reject. Does not
-    modify the cluster. Use - as a FILE to read standard input.
+    Places them as Kafka's controller would, or with --balance by the cluster's load. Avoids doubtful brokers, such as
+    retiring or full ones. Shows each partition's replicas, each broker's load, and each topic's exposure to the canary
+    pod. Reports what Kafka would reject. Does not modify the cluster. Use - as a FILE to read standard input.
 
     A topics file is the desired state: missing topics are created, shorter ones grow, and the others are left alone.
     Other differences are shown with the commands that resolve them. A topic may list its own replicaAssignment.
@@ -81,10 +78,9 @@ def place(
           --balance --save plan.json
       podstripe apply plan.json --bootstrap-server b:9092
     \b
-    Exit codes: 0 placed, 1 a protected topic would grow or --fail-on applies,
-    2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
-    from ..reports.place import write_placement
+    from ..reports.place import infos_of, write_placement
     from ..reports.sections.differences import Arguments, resolving_commands
     from ..reports.sections.next_steps import connection
 
@@ -100,51 +96,38 @@ def place(
         **choice.arguments(),
         best_of=best_of,
         max_disk_percent=max_disk_percent,
-        require_racks=True,
         allow_protected_growth=allow_protected_growth,
     )
     placement = with_cluster_defaults(call, options.source)
     if run.format == "--replica-assignment" and len(placement.topics) != 1:
         raise CommandError(f"--replica-assignment supports one topic; the files change {len(placement.topics)}")
     remarks = [] if placer.seed is not None and best_of is None else [f"seed {placement.seed}"]
-    if any(topic.configs for topic in placement.topics.values()):
-        remarks.append("this output cannot hold the topics' configs; use --save and apply")
+    if run.format is not None:
+        remarks += warning_lines([*placement.warnings, *infos_of(placement)], is_brief=True)
+    run.fail_on = "error" if fail_on == "difference" else fail_on
     server = options.source.bootstrap_server
     given = Arguments(connection(server), typed_arguments(RULE_OPTIONS, RULE_SWITCHES))
     commands = list(resolving_commands(placement.existing or (), given))
     for line in commands if run.format is not None else ():
         say(f"to resolve a difference: {line}")
-    # The findings of a very large placement take time, so its warnings are looked at first.
-    findings = placement.findings if any(it.code == "PROTECTED_TOPIC" for it in placement.warnings) else ()
     return Result(
         placement,
         lambda page: write_placement(page, cluster, placement, commands, run.saved_as, server),
-        shows_warnings=True,
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
         remarks=remarks,
-        failed=any((it.code, it.severity) == ("PROTECTED_TOPIC", "error") for it in findings),
-        failure=_failure(placement, fail_on, is_saved=run.saved_as is not None),
-        saved=lambda: cluster.save_plan(placement),
+        failure=_difference(placement, is_saved=run.saved_as is not None) if fail_on == "difference" else None,
+        saved=partial(cluster.save_plan, placement),
     )
 
 
-def _failure(placement: Placement, fail_on: str, *, is_saved: bool) -> str | None:
-    """Returns why --fail-on applies, if it does. Missing partitions are a difference, unless their plan is saved."""
-    if fail_on == "never":
-        return None
-    codes, severities = {it.code for it in placement.warnings}, {it.severity for it in placement.findings}
-    if "error" in severities:
-        return "the placement has errors"
-    if fail_on == "error":
-        return None
-    is_pending = placement.existing is not None and bool(placement.topics) and not is_saved
-    if "TOPIC_DIFFERS" in codes or (is_pending and fail_on == "difference"):
+def _difference(placement: Placement, *, is_saved: bool) -> str | None:
+    """Returns why the cluster may not match the files. Missing partitions count, unless their plan is saved."""
+    codes = {it.code for it in placement.warnings}
+    if "TOPIC_DIFFERS" in codes or (placement.existing is not None and placement.topics and not is_saved):
         return "the cluster differs from the files"
-    if any(note.code == "CONFIGS_UNKNOWN" for note in placement.notes):
+    if "CONFIGS_UNKNOWN" in codes:
         return "some configs of the files could not be compared with the cluster"
-    if fail_on == "difference" and "PARTIAL_VIEW" in codes:
+    if "PARTIAL_VIEW" in codes:
         return "the cluster's topics are not all known, so the files could not be compared"
-    if fail_on == "warning" and ("warning" in severities or codes.difference(EXPECTED)):
-        return "the placement has warnings"
     return None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial as with_arguments
 from inspect import cleandoc
 from typing import Annotated, Any
 
@@ -12,7 +13,7 @@ from ..._answer import unbuilt
 from ..._reads import DEFAULT_THROTTLE
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, MinIsr
-from ..framework.command import FINDINGS, AsPlan, AsRollback, Result, SaveFile, command
+from ..framework.command import EXPORTS, FINDINGS, AsRollback, Result, command
 from ..framework.completion import broker_ids
 from ..framework.groups import Without
 from ..framework.options import FILTERS, LIMITS, number, option
@@ -27,6 +28,9 @@ InternalTopics = Annotated[
 ]
 Partial = Annotated[bool, option("--partial", "Skip partitions that cannot reach the goal and plan the rest.")]
 To = Annotated[list[int] | None, broker_ids("--to", "Move replicas only to these brokers, such as a replacement.")]
+NewBrokers = Annotated[
+    list[int] | None, broker_ids("--new-brokers", "Empty brokers that are new, not drained, and so may get replicas.")
+]
 
 FEW_MOVES = "The plan moves as few replicas as possible. "
 SHARED_HELP = """\
@@ -63,7 +67,7 @@ def _planner(help: str = "") -> Callable[[Callable[..., Result]], Callable[..., 
 
     def decorate(function: Callable[..., Result]) -> Callable[..., int]:
         function.__doc__ = f"{cleandoc(function.__doc__ or '')}\n\n{help}{SHARED_HELP}"
-        return command(*FINDINGS, AsPlan, AsRollback, SaveFile)(function)
+        return command(*FINDINGS, AsRollback, *EXPORTS)(function)
 
     return decorate
 
@@ -113,13 +117,17 @@ def _plan(
         for_tool = (throttle or DEFAULT_THROTTLE) if moves else None
         recipe = kafka_recipe(str(run.output or "plan.json"), "rollback.json", for_tool, planned.notes, server)
         remarks += ["to get the rollback: run this again with --rollback-json > rollback.json", *recipe_lines(recipe)]
+    is_refused = is_empty and planned.counts["error"] > 0
     return Result(
         planned,
         lambda page: write_plan_report(page, cluster, planned, impact, throttle, run.saved_as, server, limit),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=remarks,
-        keeps_output=is_empty and bool(planned.unreachable or planned.remaining),
-        saved=lambda: cluster.save_plan(planned),
+        # An empty plan would pass for "nothing to do".
+        text="" if is_refused and run.format not in (None, "--json") else None,
+        failure="there is no plan" if is_refused and run.format not in (None, "--json") else None,
+        keeps_output=is_refused or (is_empty and planned.remaining > 0),
+        saved=with_arguments(cluster.save_plan, planned),
     )
 
 
@@ -140,12 +148,13 @@ def isolate(run: Run, options: PlannerOptions, partial: Partial = False) -> Resu
 
 @_planner(FEW_MOVES)
 def drain(
-    run: Run, options: PlannerOptions, selection: BrokerSelection, partial: Partial = False, to: To = None
+    run: Run, options: PlannerOptions, selection: BrokerSelection, partial: Partial = False, to: To = None, new_brokers: NewBrokers = None
 ) -> Result:
     """Move all replicas off the given brokers.
 
     Includes internal topics, unless you select or exclude topics. Afterwards the brokers are retiring: once that is
-    recorded, no other plan gives them replicas.
+    recorded, no other plan gives them replicas. If another broker is empty, say whether it is new (--new-brokers or
+    --to) or drained (--retiring).
 
     \b
     Examples:
@@ -156,7 +165,7 @@ def drain(
       podstripe drain ... --rack a --max-moves 100
       podstripe drain ... --broker-list 3 --to 7
     """
-    return _plan(run, options, Cluster.drain, _required(selection), partial=partial, to=to)
+    return _plan(run, options, Cluster.drain, _required(selection), partial=partial, to=to, new_brokers=new_brokers or None)
 
 
 @_planner(FEW_MOVES)
@@ -201,7 +210,7 @@ def rebalance(
 
 
 @_planner(FEW_MOVES)
-def fix(run: Run, options: PlannerOptions, partial: Partial = False) -> Result:
+def fix(run: Run, options: PlannerOptions, partial: Partial = False, new_brokers: NewBrokers = None) -> Result:
     """Replace lost replicas and fix rack spread.
 
     A replica counts as lost if its broker is not registered or already hosts another replica of the partition.
@@ -211,7 +220,7 @@ def fix(run: Run, options: PlannerOptions, partial: Partial = False) -> Result:
       podstripe fix --bootstrap-server b:9092 --save plan.json
       podstripe fix --brokers brokers.txt --current describe.txt
     """
-    return _plan(run, options, Cluster.fix, partial=partial)
+    return _plan(run, options, Cluster.fix, partial=partial, new_brokers=new_brokers or None)
 
 
 @_planner(FEW_MOVES)
@@ -219,9 +228,15 @@ def change_replication_factor(
     run: Run,
     options: PlannerOptions,
     replication_factor: Annotated[int, number("--replication-factor", "Replicas per partition.")],
+    allow_fewer_replicas: Annotated[
+        bool, option("--allow-fewer-replicas", "Also lower the factor of topics that are not named.")
+    ] = False,
     partial: Partial = False,
+    new_brokers: NewBrokers = None,
 ) -> Result:
     """Change the replication factor of topics.
+
+    Only the topics that you select with --topic or --topic-regex lose replicas.
 
     \b
     Examples:
@@ -235,7 +250,9 @@ def change_replication_factor(
         options,
         Cluster.change_replication_factor,
         replication_factor=replication_factor,
+        allow_fewer_replicas=allow_fewer_replicas,
         partial=partial,
+        new_brokers=new_brokers or None,
     )
 
 

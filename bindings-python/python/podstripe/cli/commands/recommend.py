@@ -116,16 +116,10 @@ def recommend(
     failed = bool(write or write_properties) and not found.choices
     wants_pod = bool(files) or choice is not None
     server = options.source.bootstrap_server
-    # Many clusters have no choice without a warning, so those count only on request.
-    is_strict = is_typed("--fail-on")
-    of_first = [it.code for first in found.choices[:1] for it in found.findings if it in first.findings]
-    of_input = ("OFFLINE_BROKER", "QUORUM_UNKNOWN", "RACKS_UNKNOWN", "SIZES_UNKNOWN")
     return Result(
         found,
         lambda page: write_recommendation(
             page, found, at, is_written=write, replaces=replaces, wants_pod=wants_pod, server=server
         ),
-        failed=failed,
-        found=is_strict and any(it.severity != "info" for shown in found.choices[at : at + 1] for it in shown.findings),
-        accepted=of_first if is_strict else (*of_first, *of_input),
+        failure="nothing is written, because no pod is recommended" if failed else None,
     )

@@ -10,7 +10,7 @@ import podstripe
 from ..._reads import PARTS
 from ..._results.enums import ReadableFormat, WritableFormat
 from ..framework.cluster import ClusterId, Source
-from ..framework.command import REPORT, OutputFile, Result, command
+from ..framework.command import AllowErrors, noting_refusal, REPORT, OutputFile, Result, command
 from ..framework.groups import Without
 from ..framework.options import argument, option
 from ..framework.run import Run
@@ -70,7 +70,7 @@ def show(
     return Result(document, lambda page: write_document(page, document))
 
 
-@command(OutputFile)
+@command(OutputFile, AllowErrors)
 def convert(
     run: Run,
     *,
@@ -104,4 +104,8 @@ def convert(
         raise run.missing("argument 'FILE'")
     text = run.read("text", "", path, read_input)
     run.names |= {"to": "--to", "topic": "--topic"}
-    return Result(text=podstripe.convert(text, half=half, to=to, format=from_, topic=topic))
+    result = Result(text="", keeps_output=True)
+    with noting_refusal(result):
+        result.text = podstripe.convert(text, half=half, to=to, format=from_, topic=topic, allow_errors=run.allows_errors)
+        result.keeps_output = False
+    return result

@@ -10,6 +10,8 @@ from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Only
 from ..framework.options import option
 from ..framework.run import Run
+from ..layout.page import Page
+from ..layout.remarks import write_warnings
 
 
 @command(*FINDINGS)
@@ -54,5 +56,9 @@ def strays(
         contains_all_replicas=False if incremental else True if all_topics else None,
         allow_empty_metadata=allow_empty_metadata or None,
     )
-    kept = any(log.state == "stray_dir" for log in found.already_moved)
-    return Result(found, lambda page: write_strays(page, found), found=bool(found.strays) or kept)
+
+    def report(page: Page) -> None:
+        write_strays(page, found)
+        write_warnings(page, [it for it in found.findings if it.code != "STRAY_LOGS"])
+
+    return Result(found, report)

@@ -10,33 +10,39 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
-from warnings import catch_warnings, filterwarnings
 
-from ... import Placement
-from ..._clients import EXPORT_WARNING
-from ..errors import FOUND, exit_code, only_one_of
+from ... import Placement, PlacementError
+from ..._answer import unbuilt
+from ..errors import FOUND, exit_code, only_one_of, with_flags
 from ..io.files import check_standard_input
 from ..io.output import check_outputs, choose_colours, set_aside, written_to
-from ..io.settings import config_file, is_typed
+from ..io.settings import config_file
 from ..layout.page import BLANK, Page, Tone, open_page, say, write_bytes, write_piece
 from ..layout.progress import working
-from ..layout.remarks import write_warnings
 from .groups import Only, call, declaration, flag_of, options_of, typer_command
 from .options import OUTPUT, file, option
 from .run import Run
-from .warnings import UNKNOWN_POD, check_rules, note_lines, say_remarks
+from .warnings import UNKNOWN_POD, check_rules, ignored_codes, note_lines
 
 if TYPE_CHECKING:
-    from ... import Cause, Finding, Note, Placement, PlacementWarning
+    from ... import Cause, Finding
     from ..._answer import Answer
 
 FailOn = Annotated[
     Literal["error", "warning", "never"],
     option("--fail-on", "Exit with 1 on findings of this severity or higher.", OUTPUT),
+]
+Ignore = Annotated[
+    list[str] | None,
+    option("--ignore", "Findings with these codes do not affect the exit code.", OUTPUT, metavar="CODES"),
+]
+AllowErrors = Annotated[
+    bool, option("--allow-errors", "Export the result despite errors, or without configs that do not fit.", OUTPUT)
 ]
 AsText = Annotated[bool, option("--text", "Print in the format of kafka-reassign-partitions --generate.", OUTPUT)]
 AsJson = Annotated[bool, option("--json", "Print the full result as JSON.", OUTPUT)]
@@ -62,7 +68,8 @@ Color = Annotated[
 ]
 
 REPORT = (AsJson, AllRows, OutputFile)
-FINDINGS = (FailOn, *REPORT)
+FINDINGS = (FailOn, Ignore, *REPORT)
+EXPORTS = (AsPlan, SaveFile, AllowErrors)
 
 
 @dataclass(frozen=True)
@@ -70,6 +77,8 @@ class OutputOptions:
     """What a command writes, and where."""
 
     fail_on: FailOn = "warning"
+    ignore: Ignore = None
+    allow_errors: AllowErrors = False
     as_text: AsText = False
     as_json: AsJson = False
     as_plan: AsPlan = False
@@ -93,36 +102,35 @@ class Result:
     answer: Answer | Placement | None = None
     report: Callable[[Page], None] | None = None
     text: str | None = None
-    formats: Mapping[str, Callable[[], str]] = field(default_factory=dict)
-    """The writers of formats other than JSON, by flag."""
+    formats: Mapping[str, Callable[..., str]] = field(default_factory=dict)
+    """The writers of formats other than JSON, by flag. Each takes `allow_errors`."""
     remarks: Sequence[str] = ()
     """Lines for standard error, with information that the text or those formats cannot hold."""
-    found: bool = False
-    """Whether something other than a finding counts as a warning."""
-    streams: Mapping[str, Callable[[Callable[[str], None]], None]] = field(default_factory=dict)
+    streams: Mapping[str, Callable[..., None]] = field(default_factory=dict)
     """Like `formats`, for output that is written in pieces because it may not fit in memory."""
-    failed: bool = False
-    """Whether the exit code is 1, whatever the findings are."""
     failure: str | None = None
-    """Like `failed`, with the reason, which is the last line on standard error."""
+    """Why the command has not done its job, whatever the findings are. It is the last line on standard error."""
     keeps_output: bool = False
-    """Whether the result must not replace an existing output file."""
-    accepted: Sequence[str] = ()
-    """The codes of findings that the user asked for, which do not affect the exit code."""
-    saved: Callable[[], str] = str
-    """Returns the file of --save."""
-    shows_warnings: bool = False
-    """Whether the report has the answer's warnings. Otherwise they follow it."""
+    """Whether there is no plan, so that the result must not replace an existing output file."""
+    saved: Callable[..., str] = str
+    """Returns the file of --save. It takes `allow_errors`."""
 
     @property
-    def warnings(self) -> Sequence[PlacementWarning]:
-        """The warnings of the answer."""
-        return getattr(self.answer, "warnings", ())
-
-    @property
-    def notes(self) -> Sequence[Note]:
+    def notes(self) -> Sequence[Finding]:
         """The notes of the answer."""
         return getattr(self.answer, "notes", ())
+
+    @property
+    def findings(self) -> Sequence[Finding]:
+        """The errors and warnings of the answer, the most severe first, and possibly its infos."""
+        if isinstance(self.answer, Placement):
+            return self.answer.warnings
+        return unbuilt(self.answer, "findings") if hasattr(type(self.answer), "findings") else ()
+
+    @property
+    def causes(self) -> Sequence[Cause | Finding]:
+        """The causes of the answer, or else its findings. Findings may be many, but their causes are few."""
+        return getattr(self.answer, "causes", ()) or self.findings[:]
 
 
 def command(*output_options: object) -> Callable[[Callable[..., Result]], Callable[..., int]]:
@@ -146,92 +154,99 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
                 flag_of(each): path for each, path in files.items() if declaration(each).rich_help_panel == OUTPUT
             }
             check_outputs(dict(sorted(outputs.items())), [*inputs, config_file()])
-            with catch_warnings():
-                # The command shows every finding itself.
-                filterwarnings("ignore", EXPORT_WARNING)
-                try:
-                    check_standard_input(*inputs)
-                    with working(run.name) as run.progress, run.naming_inputs():
-                        result = call(function, values, run)
-                    _save(run, result, output.save)
-                except Exception:
-                    set_aside(output.save)
-                    raise
-                return _finish(run, result, output, output.fail_on if FailOn in output_options else "never")
+            ignored = ignored_codes(output.ignore)
+            run.allows_errors = output.allow_errors
+            try:
+                check_standard_input(*inputs)
+                with working(run.name) as run.progress, run.naming_inputs():
+                    result = call(function, values, run)
+                if run.ignores_unknown_pod:
+                    ignored.add(UNKNOWN_POD)
+                    run.allows_errors |= {it.code for it in result.causes if it.severity == "error"} == {UNKNOWN_POD}
+                else:
+                    check_rules((*result.notes, *result.causes))
+                _save(run, result, output.save)
+            except Exception:
+                set_aside(output.save)
+                raise
+            if not _finish(run, result, output):
+                return FOUND
+            # Without codes to ignore, the first finding decides.
+            return exit_code(result.findings[: None if ignored else 1], run.fail_on or output.fail_on, ignored)
 
         return typer_command(function, options, invoke)
 
     return decorate
 
 
+@contextmanager
+def noting_refusal(result: Result) -> Iterator[None]:
+    """Makes a refused export the failure of the result."""
+    try:
+        yield
+    except PlacementError as error:
+        if error.code != "EXPORT_REFUSED":
+            raise
+        result.failure = with_flags(error, {"allow_errors": "--allow-errors"})
+
+
 def _save(run: Run, result: Result, save: Path | None) -> None:
-    """Rejects a result that has ignored a rule, and writes the file of --save."""
-    if not run.ignores_unknown_pod:
-        # Findings may be many; their causes are few.
-        check_rules((*result.warnings, *result.notes, *_causes(result.answer)))
-    set_aside(save, is_replaced=not result.keeps_output)
+    """Writes the file of --save. If there is no plan to write, an older one must not pass for it."""
+    text = None
     if save is not None and not result.keeps_output:
+        with noting_refusal(result):
+            text = result.saved(allow_errors=run.allows_errors)
+    set_aside(save, is_replaced=text is not None)
+    if save is not None and text is not None:
         with written_to(save, "--save"):
-            write_bytes(result.saved())
+            write_bytes(text)
+    elif save is not None:
+        run.saved_as = None
+        result.failure = f"{save}: {result.failure or 'not written, because there is no plan'}"
 
 
-def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> int:
-    """Writes the result, and returns the exit code."""
-    output, save = options.output, options.save
-    is_kept = result.keeps_output and output is not None and os.path.isfile(output)
-    with written_to(None if is_kept else output, is_rollback=run.name == "rollback" or options.as_rollback):
+def _finish(run: Run, result: Result, options: OutputOptions) -> bool:
+    """Writes the result, and returns whether the command has done its job."""
+    output = options.output
+    if result.keeps_output and output is not None and (os.path.isfile(output) or result.failure):
+        result.failure, output = f"{output} was not changed: {result.failure or 'there is no plan'}", None
+    with noting_refusal(result), written_to(output, is_rollback=run.name == "rollback" or options.as_rollback):
         _show(run, result, options.all_rows)
-    if is_kept:
-        say(f"{output} was not changed, because there is no plan to write")
-    if is_unsaved := save is not None and result.keeps_output:
-        say(f"{save} was not written, because there is no plan")
     if result.failure is not None:
         say(result.failure)
-        return FOUND
-    # A script must not take the old file for the new plan.
-    if is_kept or is_unsaved or result.failed:
-        return FOUND
-    accepted = [*result.accepted, *[UNKNOWN_POD] * run.ignores_unknown_pod]
-    # Planning for a rule before it is published is an ordinary job, so that warning counts only on request.
-    if not is_typed("--fail-on") and any(it.code == "RULE_CONFLICT" for it in _causes(result.answer)):
-        accepted.append("RULE_CONFLICT")
-    return exit_code(result.answer, fail_on, found=result.found, accepted=accepted)
-
-
-def _causes(answer: object) -> Sequence[Cause | Finding]:
-    if isinstance(answer, Placement):
-        # Its warnings stand for its findings.
-        return ()
-    causes: Sequence[Cause | Finding] = getattr(answer, "causes", ()) or getattr(answer, "findings", ())
-    return causes
+    return result.failure is None
 
 
 def _show(run: Run, result: Result, all_rows: bool) -> None:
     """Writes the report or the requested format. With a format, remarks go to standard error."""
     notes = tuple(dict.fromkeys((*run.notes, *result.notes)))
-    if run.notes and run.format is None and any(it.code == "SIMILAR_LABELS" for it in _causes(result.answer)):
-        # The report already shows them as findings.
-        notes = tuple(note for note in notes if note.code != "SIMILAR_LABELS")
     if result.report is not None and run.format is None:
         page = open_page(all_rows)
-        lines = note_lines(result.answer, notes, is_brief=page.is_brief)
+        lines = note_lines(result.answer, notes, result.causes, is_brief=page.is_brief)
         # The notes are part of the screen. A wrapped line loses about a word.
         page.room -= sum(len(line) // max((page.width or 0) - 10, 10) + 1 for line in lines) + bool(lines)
         with page.paged():
             result.report(page)
-            if not result.shows_warnings:
-                write_warnings(page, result.answer)
             page.lines([BLANK] if lines else [])
             for line in lines:
                 page.paragraph(line, Tone.QUIET)
         return
-    text = result.text
-    if stream := result.streams.get(run.format or ""):
-        stream(write_piece)
-    elif text is None and result.answer is not None:
-        text = result.formats.get(run.format or "", result.answer.to_json)()
-    write_bytes(text or "")
-    if run.format != "--json":
-        for remark in result.remarks:
-            say(remark)
-    say_remarks(result.answer, notes)
+    remarks = () if run.format == "--json" else result.remarks
+    try:
+        _write_format(run, result)
+    finally:
+        for line in (*remarks, *note_lines(result.answer, notes, result.causes if remarks else ())):
+            say(line)
+
+
+def _write_format(run: Run, result: Result) -> None:
+    if result.text is not None or result.answer is None:
+        if not result.keeps_output:
+            write_bytes(result.text or "")
+    elif stream := result.streams.get(run.format or ""):
+        stream(write_piece, allow_errors=run.allows_errors)
+        write_bytes("")
+    elif writer := result.formats.get(run.format or ""):
+        write_bytes(writer(allow_errors=run.allows_errors))
+    else:
+        write_bytes(result.answer.to_json())

@@ -9,7 +9,7 @@ _SELECTION = ("--broker-list", "--pod", "--rack")
 
 COMMON_OPTIONS: dict[str, tuple[str, ...]] = {
     "snapshot": (*_SOURCE, "--output", "--redact", *_RULE),
-    "audit": (*_SOURCE, *_RULE, "--fail-on"),
+    "audit": (*_SOURCE, *_RULE, "--fail-on", "--ignore"),
     "blast-radius": (*_SELECTION, *_SOURCE, "--pods"),
     "can-restart": (*_SOURCE, "--wait", "--allow-downtime"),
     "strays": (*_SOURCE, "--current", "--log-dirs"),

@@ -11,7 +11,7 @@ from ..errors import CommandError, naming
 from ..io.files import STANDARD_INPUT, name_of, read_document, read_text
 
 if TYPE_CHECKING:
-    from ... import Note
+    from ... import Finding
 
 
 class Run:
@@ -29,9 +29,12 @@ class Run:
         """The file of --save."""
         self.names: dict[str, str] = {}
         """The file behind each argument of the library's call, for error messages."""
-        self.notes: Sequence[Note] = ()
+        self.notes: Sequence[Finding] = ()
         """Notes about the inputs, which are shown with the result."""
         self.ignores_unknown_pod = False
+        self.allows_errors = False
+        self.fail_on: str | None = None
+        """The severity that gives exit code 1, if the command has its own --fail-on."""
         self.progress: Callable[[str], None] = lambda _: None
         """Sets the text of the progress line."""
         self._unread: dict[Path, str] = {}

@@ -21,7 +21,7 @@ from ..errors import CommandError
 from .files import read_text
 
 FILES = ("command-config", "brokers", "racks", "pods")
-LISTS = ("exempt-topic", "exempt-prefix", "retiring", "demoted")
+LISTS = ("exempt-topic", "exempt-prefix", "retiring", "demoted", "ignore")
 SETTINGS = tuple(_native.SETTINGS)
 CONFIG = "PODSTRIPE_CONFIG"
 DEFAULT = Path("podstripe.toml")

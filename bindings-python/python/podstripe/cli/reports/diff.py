@@ -13,7 +13,7 @@ from ..layout.page import BLANK, Page, Span, Tone, printable
 from ..layout.sections import HINT_LINES, write_sections
 from ..layout.window import FEWEST_ROWS
 from .sections.broker_table import FRAME_LINES, write_brokers
-from .sections.findings import write_findings, write_not_checked
+from .sections.findings import write_finding_rows, write_not_checked
 from .sections.overview import write_overview
 
 TONES = {"moved": Tone.MOVING, "reordered": Tone.QUIET, "added": Tone.GOOD, "removed": Tone.BAD}
@@ -22,11 +22,12 @@ TONES = {"moved": Tone.MOVING, "reordered": Tone.QUIET, "added": Tone.GOOD, "rem
 
 def write_diff(page: Page, found: Diff) -> None:
     """Writes the overview, what keeps a plan from finishing, the brokers, and the partitions that differ."""
-    write_overview(page, found.overview, Counter(finding.severity for finding in found.findings))
-    if found.findings or found.overview.not_checked:
+    findings = [it for it in found.findings if it.code != "ASSIGNMENTS_DIFFER"]
+    write_overview(page, found.overview, Counter(finding.severity for finding in findings))
+    if findings or found.overview.not_checked:
         page.lines([BLANK])
-    if found.findings:
-        write_findings(page, found)
+    if findings:
+        write_finding_rows(page, findings)
     write_not_checked(page, found.overview.not_checked)
     if not (changes := unbuilt(found, "partitions")):
         return

@@ -6,7 +6,6 @@ from ... import Cluster, Diff, Generated
 from ..._answer import unbuilt
 from ..layout.grid import counted
 from ..layout.page import BLANK, Page, Tone
-from ..layout.remarks import write_warnings
 from ..layout.summary import Fact, write_summary
 from .diff import write_changes
 from .sections.broker_table import write_brokers
@@ -34,10 +33,9 @@ def write_proposal(
     if lines:
         page.lines([BLANK])
         write_summary(page, lines, is_marked=True)
-    if generated.causes:
+    if generated.findings:
         page.lines([BLANK])
         write_findings(page, generated)
-    write_warnings(page, generated)
     if not count:
         return
     partitions = unbuilt(changes, "partitions")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ... import Cluster, ExistingTopic, Exposure, Placement, TopicPlacement
-from ..._summary import few_per_code, graded_warnings
+from ... import Cluster, ExistingTopic, Exposure, Finding, Placement, TopicPlacement
+from ..._summary import few_per_code
 from ..layout.grid import Column, counted
 from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
@@ -26,10 +26,13 @@ BROKER_ROWS = 6
 MOST_TOPICS = 20
 """A report of more topics has one row for all of the same shape."""
 MOST_NAMES = 3
-SHOWN_INFOS = ("MIN_ISR_NEEDS_ALL_REPLICAS", "REASSIGNMENT_IN_FLIGHT")
-"""The infos that may change the reader's mind about the topics."""
-MOST_PARTITIONS_FOR_INFOS = 100_000
-"""The findings of a larger placement take too long to read."""
+UNSHOWN = ("NO_ISOLATED_PARTITION", "NO_OP", "REQUEST_TOO_LARGE")
+"""The infos that need no action. Most topics are shorter than the canary interval."""
+
+
+def infos_of(placement: Placement) -> list[Finding]:
+    """Returns the infos that may change the reader's mind about the topics."""
+    return [it for it in placement.findings if it.severity == "info" and it.code not in UNSHOWN]
 
 
 def write_placement(
@@ -48,15 +51,13 @@ def write_placement(
     if topics:
         page.lines([BLANK])
         write_summary(page, _facts(cluster, placement, detailed), is_marked=True)
-    write_warnings(page, placement)
-    if sum(topic.partitions for topic in topics) <= MOST_PARTITIONS_FOR_INFOS:
-        infos = [(it.severity, it.code, it.message) for it in placement.findings if it.code in SHOWN_INFOS]
-        for line in few_per_code(infos):
-            page.paragraph(line)
+    write_warnings(page, placement.warnings)
+    for line in few_per_code((it.severity, it.code, it.message) for it in infos_of(placement)):
+        page.paragraph(line)
     if any(topic.partition_bytes for topic in topics):
         write_not_checked(page, placement.not_checked)
     write_commands(page, commands)
-    if any(severity == "error" for severity, _, _ in graded_warnings(placement)):
+    if any(it.severity == "error" for it in placement.warnings):
         end = next_step(page, "resolve the errors and place again; apply would reject this placement")
     elif any(note.code == "TOPIC_EXISTS" for note in placement.notes):
         end = next_step(page, "choose a name that is not taken, or add partitions with --total-partitions")
@@ -90,8 +91,6 @@ def _facts(cluster: Cluster, placement: Placement, detailed: Sequence[TopicPlace
     facts = [Fact("cluster", cluster_line(cluster.brokers)), Fact("placed", _how(placement))]
     for topic in detailed:
         facts += [Fact("isolation", _reach(topic, it, podless), Tone.ISOLATED) for it in topic.exposure]
-    if placement.existing is None and any(topic.start_partition for topic in placement.topics.values()):
-        facts.append(Fact("keys", "adding partitions changes the partition of existing keys", Tone.WARNING))
     return facts
 
 

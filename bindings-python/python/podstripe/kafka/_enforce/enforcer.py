@@ -159,7 +159,8 @@ class Enforcer:
             self._report(EnforceEvent("waiting" if step.status == "waiting" else "moving", message, survey.violations))
 
         needed_cleanup, self._needs_cleanup = self._needs_cleanup, not self._dry_run
-        plan = survey.cluster.save_plan(planned.plan)
+        # `apply` decides whether it may run.
+        plan = survey.cluster.save_plan(planned.plan, allow_errors=True)
         step = self._apply(plan, confirm=confirm, progress=report, gives_way=True, **survey.rules, **self._limits)
         if step.status in ("confirm", "rejected") or (step.status == "done" and not _throttles_left(step)):
             self._needs_cleanup = needed_cleanup

@@ -14,7 +14,7 @@ from .causes import TONES, advice_text, write_causes
 from .next_steps import remedy_command
 
 if TYPE_CHECKING:
-    from .... import Cause, Diff, Finding, Generated, NotChecked, Reassigned
+    from .... import Cause, Finding, Generated, NotChecked, Reassigned
 
 
 class Judged(Protocol):
@@ -43,7 +43,7 @@ def write_not_checked(page: Page, checks: Sequence[NotChecked]) -> None:
         page.paragraph(f"not checked: {check.what} (needs {check.needs})", Tone.QUIET)
 
 
-def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
+def write_findings(page: Page, judged: Judged | Generated) -> None:
     """Writes the causes, with what to do about each. Unless the page is brief, a row for each finding follows.
 
     A cause that only repeats a finding has no row of its own. Its advice follows that finding.
@@ -98,8 +98,7 @@ def finding_lines(result: Generated | Reassigned) -> list[str]:
         if finding.cause not in repeated
     ]
     rows += [(cause, cause.advice) for cause in repeated.values()]
-    warned = {warning.code for warning in getattr(result, "warnings", ())}
-    return [f"{row.severity} {row.code}: {_advised(row.message, fix)}" for row, fix in rows if row.code not in warned]
+    return [f"{row.severity} {row.code}: {_advised(row.message, fix)}" for row, fix in rows]
 
 
 def _advised(message: str, advice: str | None) -> str:

@@ -15,7 +15,7 @@ from ...layout.summary import command_lines, hanging_lines, write_title
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from .... import Cause, Cluster, LeaderCanary, Note, Plan, Reassigned, Remedy, Validation
+    from .... import Cause, Cluster, Finding, LeaderCanary, Plan, Reassigned, Remedy, Validation
 
 SOURCES = (
     *("--bootstrap-server", "--command-config", "--snapshot", "--brokers", "--current"),
@@ -82,7 +82,7 @@ def leader_canary_command(canary: LeaderCanary, server: str | None) -> list[str]
 def check_as_apply(cluster: Cluster, plan: Reassigned | Plan, max_disk_percent: int | None = None) -> Validation | None:
     """Checks the file of --save as `apply` does. Returns `None` if it would be too large to write or read."""
     try:
-        return cluster.validate(cluster.save_plan(plan), for_apply=True, max_disk_percent=max_disk_percent)
+        return cluster.validate(cluster.save_plan(plan, allow_errors=True), for_apply=True, max_disk_percent=max_disk_percent)
     except LimitExceededError:
         return None
 
@@ -145,7 +145,7 @@ def remedy_command(remedy: Remedy) -> list[str]:
 
 
 def kafka_recipe(
-    plan: str, rollback: str, throttle: int | None, notes: Sequence[Note], server: str | None
+    plan: str, rollback: str, throttle: int | None, notes: Sequence[Finding], server: str | None
 ) -> dict[str, list[str]]:
     """Returns the calls of Kafka's tool for a plan and its rollback, by their purpose."""
 
