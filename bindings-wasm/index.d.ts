@@ -1211,6 +1211,7 @@ export interface Partitioner {
 
 /**
  * Creates a partitioner for one topic, using Kafka's algorithm within the traffic's partitions. Recreate it when the topic grows.
+ * `preserveKeys` is required if the rule splits the topic.
  * @group Canary clients
  */
 export function partitioner(
@@ -1222,7 +1223,10 @@ export function partitioner(
 
 /**
  * Creates a kafkajs partitioner: `kafka.producer({ createPartitioner: createPartitioner({ canary: { interval: 10 },
- * traffic: "canary" }) })`.
+ * preserveKeys: true }) })`.
+ *
+ * `preserveKeys` is required with an interval above 1. Choose true for a new topic, or to keep the keys of an existing one.
+ * Choose false if podstripe 0.7 or earlier already wrote to the topic without the option.
  * @group Canary clients
  */
 export function createPartitioner(
@@ -1235,6 +1239,8 @@ export function createPartitioner(
 
 /**
  * Creates a `partitioner` for `@platformatic/kafka`. Load the topics first: `await producer.metadata({ topics })`.
+ *
+ * `preserveKeys` is required as for `createPartitioner`. It also selects the default `hash`, so give one of them at any interval.
  * @group Canary clients
  */
 export function canaryPartitioner(
@@ -1249,13 +1255,13 @@ export function canaryPartitioner(
 export type ClusterProducer = Omit<Producer, "partitions" | "canary"> & { canary: Cluster };
 
 /**
- * Returns the partition for each key. Use `null` for a keyless record.
+ * Returns the partition for each key. Use `null` for a keyless record. Keys require `preserveKeys` if the rule splits the topic.
  * @group Canary clients
  */
 export function partitionFor(request: PartitionForRequest): KeyPartitions;
 
 /**
- * Computes how many keys change partition when a topic grows.
+ * Computes how many keys change partition when a topic grows. The figures with the rule are those of `preserveKeys: false`.
  * @group Canary clients
  */
 export function keyGrowth(request: KeyGrowthRequest): KeyGrowth;
@@ -1276,7 +1282,8 @@ export interface Member {
 }
 
 /**
- * Assigns partitions as the group coordinator does, restricting canary members to canary partitions.
+ * Assigns partitions as Kafka's assignors do, restricting canary members to canary partitions. The default, range assignment,
+ * gives partition i of joined topics to one member.
  * @group Canary clients
  */
 export function assignPartitions(request: AssignPartitionsRequest): Assigned;

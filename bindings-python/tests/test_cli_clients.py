@@ -11,12 +11,20 @@ TOPIC = ("partition-for", "--partitions", 20, "--canary-interval", 10)
 
 
 def test_keys_and_growth_are_two_questions() -> None:
-    ended = podstripe(*TOPIC, "--traffic", "canary", "order-1", "--json")
+    ended = podstripe(*TOPIC, "--traffic", "canary", "--no-preserve-keys", "order-1", "--json")
     assert (ended.code, json.loads(ended.out)["partitions"]) == (0, [9])
     assert json.loads(podstripe(*TOPIC, "--grow-to", 40, "--json").out)["canary"]["moved"]["percent"] == "50"
     for wrong in ((), ("--grow-to", 40, "order-1"), ("--grow-to", 40, "--traffic", "canary"), ("--grow-to", 10)):
         ended = podstripe(*TOPIC, *wrong)
         assert ended.code == 2 and ended.err.count("\n") == 1
+
+
+def test_keys_need_a_stated_mapping() -> None:
+    ended = podstripe(*TOPIC, "order-1")
+    assert ended.code == 2 and "--preserve-keys for true, --no-preserve-keys for false" in ended.err
+    for flag, partition in (("--preserve-keys", 6), ("--no-preserve-keys", 17)):
+        assert json.loads(podstripe(*TOPIC, flag, "order-1", "--json").out)["partitions"] == [partition]
+    assert podstripe("partition-for", "--partitions", 20, "order-1").code == 0
 
 
 def test_members_are_canaries_by_their_ids(tmp_path: Path) -> None:

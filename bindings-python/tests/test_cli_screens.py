@@ -61,7 +61,10 @@ REPORTS: dict[str, tuple[tuple[object, ...], int]] = {
     "strays": (("strays", *CURRENT, "--log-dirs", COSTS / "listing.json"), 1),
     "topic-hash": (("topic-hash", "--brokers", KAFKA / "list-endpoints.txt", *CURRENT), 0),
     "partition-for": (
-        ("partition-for", "--partitions", 20, "--canary-interval", 10, "--traffic", "canary", "order-1", "order-2"),
+        (
+            *("partition-for", "--partitions", 20, "--canary-interval", 10),
+            *("--traffic", "canary", "--no-preserve-keys", "order-1", "order-2"),
+        ),
         0,
     ),
     "key-growth": (("partition-for", "--partitions", 6, "--canary-interval", 10, "--grow-to", 12), 0),

@@ -82,7 +82,7 @@ def results_of(cluster):
         podstripe.apply_step(snapshot, 0, plan=cluster.save_plan(plan), throttle="50MB"),
         podstripe.assign_partitions([{"id": it} for it in members], [{"name": name, "partitions": partitions}]),
         podstripe.key_growth(partitions, 2 * partitions, canary=rule),
-        podstripe.partition_for(members, partitions, canary=rule),
+        podstripe.partition_for(members, partitions, canary=rule, preserve_keys=False),
     ]
 
 

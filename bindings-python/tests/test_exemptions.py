@@ -66,7 +66,8 @@ def test_the_pod_need_not_fit_an_exempt_topic() -> None:
 
 @pytest.mark.parametrize(("topic", "used"), [("ledger", 20), ("orders", 2)])
 def test_clients(topic: str, used: int) -> None:
-    assert ps.partition_for(["a"], 20, canary=CANARY, traffic="canary", topic=topic).used.part == used
+    keys = ps.partition_for(["a"], 20, canary=CANARY, traffic="canary", topic=topic, preserve_keys=True)
+    assert keys.used.part == used
     assert ps.key_growth(20, 30, canary=CANARY, topic=topic).canary.before == used
     members = [ps.Member("a"), ps.Member("b", canary=True)]
     other, _ = ps.assign_partitions(members, [{"name": topic, "partitions": 20}], canary=CANARY).members

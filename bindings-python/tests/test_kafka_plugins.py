@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import warnings
 from types import SimpleNamespace
 from typing import Any
 from zlib import crc32
 
 import pytest
 from confluent_kafka import KafkaError, KafkaException, Producer, SerializingProducer
+from kafka.coordinator.assignors.range import RangePartitionAssignor
 
+from podstripe import PlacementError
 from podstripe.kafka import CanaryAssignor, CanaryPartitioner, _partitioner
 
 RULE = {"interval": 4}
@@ -38,7 +39,7 @@ class Group:
 
 
 def test_a_member_that_missed_a_rebalance_comes_back() -> None:
-    group = Group(8, a=CanaryAssignor(RULE), b=CanaryAssignor(RULE), c=CanaryAssignor(RULE, is_canary=True))
+    group = Group(8, **{id: CanaryAssignor(RULE, is_canary=id == "c", assignor="uniform") for id in "abc"})
     first = group.rebalance("a", "b", "c")
     assert first == {"a": [0, 1, 2], "b": [4, 5, 6], "c": [3, 7]}
     assert group.rebalance("b", "c") == {"b": [0, 1, 2, 4, 5, 6], "c": [3, 7]}
@@ -48,10 +49,29 @@ def test_a_member_that_missed_a_rebalance_comes_back() -> None:
 
 
 def test_a_topic_that_was_made_anew_with_fewer_partitions() -> None:
-    group = Group(8, a=CanaryAssignor(RULE), b=CanaryAssignor(RULE))
+    group = Group(8, **{id: CanaryAssignor(RULE, assignor="uniform") for id in "ab"})
     group.rebalance("a", "b")
     group.partitions = 2
     assert sorted(id for ids in group.rebalance("a", "b").values() for id in ids) == [0, 1]
+
+
+def readers(assignors: list[Any]) -> dict[tuple[str, int], str]:
+    """Returns the member that reads each partition of two joined topics."""
+    members = [
+        SimpleNamespace(member_id=f"m{at}", group_instance_id=None, metadata=own.metadata(["orders", "payments"]))
+        for at, own in enumerate(assignors)
+    ]
+    given = assignors[0].assign(SimpleNamespace(partitions_for_topic=lambda _: set(range(21))), members)
+    return {
+        (topic, id): member for member, own in given.items() for topic, ids in own.assigned_partitions for id in ids
+    }
+
+
+@pytest.mark.parametrize("size", [2, 4, 5, 30])
+def test_joined_topics_stay_together_by_default(size: int) -> None:
+    reader = readers([CanaryAssignor(RULE, is_canary=at % 3 == 0) for at in range(size)])
+    assert all(reader["orders", id] == reader["payments", id] for id in range(21))
+    assert readers([CanaryAssignor(RULE) for _ in range(size)]) == readers([RangePartitionAssignor()] * size)
 
 
 class Client:
@@ -76,13 +96,15 @@ class Client:
 def test_an_unreachable_cluster_ends_the_wait(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_partitioner, "LONGEST_WAIT", 0.2)
     with pytest.raises(KafkaException):
-        CanaryPartitioner(RULE).produce(Producer({"bootstrap.servers": "127.0.0.1:1"}), "orders", b"v", b"k")
+        CanaryPartitioner(RULE, preserve_keys=True).produce(
+            Producer({"bootstrap.servers": "127.0.0.1:1"}), "orders", b"v", b"k"
+        )
 
 
 def test_records_go_on_with_what_was_known(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_partitioner, "METADATA_AGE", -1)
     lost = KafkaException(KafkaError(KafkaError._TRANSPORT))
-    own, client = CanaryPartitioner(RULE, traffic="canary"), Client(4, lost, 8)
+    own, client = CanaryPartitioner(RULE, traffic="canary", preserve_keys=True), Client(4, lost, 8)
     for _ in range(3):
         own.produce(client, "orders", b"v", b"k")
     assert client.sent[:2] == [3, 3] and client.sent[2] in {3, 7}
@@ -90,11 +112,11 @@ def test_records_go_on_with_what_was_known(monkeypatch: pytest.MonkeyPatch) -> N
 
 def test_a_topic_that_is_not_there_yet(monkeypatch: pytest.MonkeyPatch) -> None:
     client = Client(0, 4)
-    CanaryPartitioner(RULE, traffic="canary").produce(client, "orders", b"v", b"k")
+    CanaryPartitioner(RULE, traffic="canary", preserve_keys=True).produce(client, "orders", b"v", b"k")
     assert client.sent == [3]
     monkeypatch.setattr(_partitioner, "LONGEST_WAIT", 0)
     with pytest.raises(KafkaException, match="UNKNOWN_TOPIC_OR_PART"):
-        CanaryPartitioner(RULE).produce(Client(0, 0), "orders", b"v", b"k")
+        CanaryPartitioner(RULE, preserve_keys=True).produce(Client(0, 0), "orders", b"v", b"k")
 
 
 @pytest.mark.parametrize("kind", [Producer, SerializingProducer])
@@ -102,7 +124,9 @@ def test_a_record_keeps_its_key_and_value(kind):
     # librdkafka's mock cluster, which listens on loopback.
     producer = kind({"test.mock.num.brokers": 1})
     delivered = []
-    CanaryPartitioner(RULE).produce(producer, "orders", b"value", b"key", on_delivery=lambda *it: delivered.append(it))
+    CanaryPartitioner(RULE, preserve_keys=True).produce(
+        producer, "orders", b"value", b"key", on_delivery=lambda *it: delivered.append(it)
+    )
     producer.flush(30)
     assert [(error, record.key(), record.value()) for error, record in delivered] == [(None, b"key", b"value")]
 
@@ -120,17 +144,40 @@ def test_preserved_keys_keep_the_partition_of_librdkafka():
     assert client.sent[-1] == 9 and not {9, 19} & set(client.sent[:-1])
 
 
-@pytest.mark.parametrize(
-    ("interval", "options", "count"),
-    [(0, {}, 1), (10, {}, 1), (0, {"hash": "crc32"}, 0), (10, {"hash": "crc32"}, 1), (10, {"preserve_keys": False}, 0)],
-)
-def test_the_earlier_mapping_stays_and_warns_once_where_it_differs(interval, options, count):
-    own, client = CanaryPartitioner({"interval": interval}, **options), Client(20)
-    with warnings.catch_warnings(record=True, action="always") as caught:
-        for key in [b"order-1", *KEYS]:
-            own.produce(client, "orders", b"v", key)
-    assert len(caught) == count
-    assert "hash" in options or client.sent[0] == {0: 6, 10: 17}[interval]
+def test_a_topic_without_canary_partitions_keeps_every_key_of_librdkafka() -> None:
+    # librdkafka's mock cluster, which listens on loopback. Its topics have four partitions.
+    producer = Producer({"test.mock.num.brokers": 1})
+    own = CanaryPartitioner({"interval": 10}, preserve_keys=True)
+    stock: dict[bytes, int] = {}
+    canary: dict[bytes, int] = {}
+    for key in KEYS:
+        producer.produce("orders", b"v", key, on_delivery=lambda _, it: stock.update({it.key(): it.partition()}))
+        own.produce(producer, "orders", b"v", key, on_delivery=lambda _, it: canary.update({it.key(): it.partition()}))
+    producer.flush(30)
+    assert canary == stock and set(stock.values()) == {0, 1, 2, 3}
+
+
+@pytest.mark.parametrize(("interval", "partition"), [(0, 6), (10, 17)])
+def test_the_earlier_mapping_stays_available(interval: int, partition: int) -> None:
+    client = Client(20)
+    CanaryPartitioner({"interval": interval}, preserve_keys=False).produce(client, "orders", b"v", b"order-1")
+    assert client.sent == [partition]
+
+
+@pytest.mark.parametrize("hash", [None, "crc32"])
+def test_preserve_keys_is_required_before_the_first_record(hash: Any) -> None:
+    with pytest.raises(PlacementError, match="preserve_keys: missing"):
+        CanaryPartitioner(RULE, hash=hash)
+
+
+def test_without_a_rule_only_a_different_hash_requires_preserve_keys() -> None:
+    own, client = CanaryPartitioner({"interval": 0}), Client(20, 20)
+    assert own(b"order-1", range(20), range(20)) == 6
+    own.produce(client, "orders", b"v")
+    with pytest.raises(PlacementError, match="preserve_keys: missing"):
+        own.produce(client, "orders", b"v", b"order-1")
+    CanaryPartitioner({"interval": 0}, hash="crc32").produce(client, "orders", b"v", b"order-1")
+    assert client.sent[1:] == [crc32(b"order-1") % 20]
 
 
 def test_the_assignor_names_the_release_that_it_needs(monkeypatch):

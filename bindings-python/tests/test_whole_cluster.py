@@ -249,7 +249,8 @@ def test_the_drivers_take_the_rule_of_a_cluster():
 def test_clients_take_the_rule_of_a_cluster():
     members = [{"id": "a"}, {"id": "b", "canary": True}]
     assert podstripe.assign_partitions(members, current=CLUSTER).members[1].partitions["orders"] == (3,)
-    assert podstripe.partitioner(8, canary=CLUSTER, traffic="canary", topic="t").partition(b"k") in (3, 7)
+    own = podstripe.partitioner(8, canary=CLUSTER, traffic="canary", topic="t", preserve_keys=True)
+    assert own.partition(b"k") in (3, 7)
     plugin = CanaryPartitioner(load(CLUSTER, canary=Canary("canary", 8)), traffic="canary", preserve_keys=False)
     assert plugin(b"k", list(range(8)), list(range(8))) == 7
     ranges = load(CLUSTER, rules=[Rule("canary", partitions=[1])])

@@ -1,4 +1,4 @@
-import { isBytes, isMap, isMissing, viewed, withDrawn, withFields, withRuleOnly } from "./fields.js";
+import { isBytes, isMissing, viewed, withDrawn, withFields, withRuleOnly } from "./fields.js";
 
 const encoder = new TextEncoder();
 
@@ -16,12 +16,6 @@ function sizeOf(value) {
   return typeof value === "string" || isBytes(value) ? viewed(value).length : ENDS_BATCH;
 }
 
-const KEYS_MOVE =
-  "podstripe: this partitioner maps most keys differently from the client's default. Pass preserveKeys: true to adopt " +
-  "it on an existing topic, or preserveKeys: false if the topic already uses this mapping";
-
-const optionOf = (options, name) => (isMap(options) ? options.get(name) : options?.[name]);
-
 const isLed = ({ leader }) => leader >= 0;
 
 /**
@@ -37,34 +31,19 @@ export function partitionersOf(enter) {
 
   /** For each record of a client: its topic's partitioner, made anew when the topic has more partitions. */
   const plugin = (given, clientHash) => {
-    const options = withRuleOnly(given);
+    const producer = withFields(withRuleOnly(given), { clientHash });
     const topics = new Map();
-    const preserveKeys = optionOf(options, "preserveKeys");
-    const hash = optionOf(options, "hash") ?? clientHash;
-    const producer = preserveKeys ? withFields(options, { hash }) : options;
-    let shouldWarn = isMissing(preserveKeys);
     // What is wrong is said now, and not with the first record.
     made(withFields(producer, { partitions: 1 }));
     return (topic, partitions, key, value) => {
       let known = topics.get(topic);
       if (known?.partitions !== partitions.length) {
         const own = made(withFields(producer, { topic, partitions: partitions.length }));
-        const preserving = made(
-          withFields(producer, { topic, partitions: partitions.length, hash, preserveKeys: true }),
-        );
-        known = { partitions: partitions.length, own, preserving };
+        known = { partitions: partitions.length, own };
         topics.set(topic, known);
       }
-      if (!isMissing(key)) {
-        // As the client sends it.
-        const bytes = encoded(key);
-        const partition = next(known.own, bytes, 0);
-        if (shouldWarn && partition !== next(known.preserving, bytes, 0)) {
-          shouldWarn = false;
-          console.warn(KEYS_MOVE);
-        }
-        return partition;
-      }
+      // As the client sends it.
+      if (!isMissing(key)) return next(known.own, encoded(key), 0);
       // kafkajs names their ids, and @platformatic/kafka has them in order.
       const available = partitions.flatMap((one, at) => (isLed(one) ? [one.partitionId ?? at] : []));
       return next(known.own, key, sizeOf(value), Int32Array.from(available));

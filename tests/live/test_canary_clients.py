@@ -32,14 +32,16 @@ def keys(client: str) -> list[bytes | None]:
 
 def through_confluent_kafka(bootstrap: str, traffic: Traffic) -> None:
     producer = Producer({"bootstrap.servers": bootstrap})
-    own = CanaryPartitioner(RULE, traffic=traffic)
+    own = CanaryPartitioner(RULE, traffic=traffic, preserve_keys=False)
     for key in keys("confluent-kafka"):
         own.produce(producer, "orders", traffic.encode(), key)
     assert producer.flush(30) == 0
 
 
 def through_kafka_python(bootstrap: str, traffic: Traffic) -> None:
-    producer = KafkaProducer(bootstrap_servers=bootstrap, partitioner=CanaryPartitioner(RULE, traffic=traffic))
+    producer = KafkaProducer(
+        bootstrap_servers=bootstrap, partitioner=CanaryPartitioner(RULE, traffic=traffic, preserve_keys=False)
+    )
     for sent in [producer.send("orders", traffic.encode(), key) for key in keys("kafka-python")]:
         sent.get(timeout=30)
     producer.close()
@@ -48,7 +50,7 @@ def through_kafka_python(bootstrap: str, traffic: Traffic) -> None:
 def through_aiokafka(bootstrap: str, traffic: Traffic) -> None:
     async def send() -> None:
         async with AIOKafkaProducer(
-            bootstrap_servers=bootstrap, partitioner=CanaryPartitioner(RULE, traffic=traffic)
+            bootstrap_servers=bootstrap, partitioner=CanaryPartitioner(RULE, traffic=traffic, preserve_keys=False)
         ) as producer:
             for key in keys("aiokafka"):
                 await producer.send_and_wait("orders", traffic.encode(), key)
@@ -138,7 +140,7 @@ def check(traffic: Traffic, records: list[tuple[int, bytes | None, bytes]]) -> N
     assert {value for _, _, value in records} == {traffic.encode()}
     assert {partition in CANARY for partition, _, _ in records} == {traffic == "canary"}
     keyed = [(partition, key) for partition, key, _ in records if key]
-    expected = partition_for([key for _, key in keyed], 20, canary=RULE, traffic=traffic)
+    expected = partition_for([key for _, key in keyed], 20, canary=RULE, traffic=traffic, preserve_keys=False)
     assert [partition for partition, _ in keyed] == list(expected.partitions)
 
 

@@ -30,6 +30,9 @@ def assign_partitions(
 
     `members` also accepts the output of `kafka-consumer-groups --describe --members --verbose`.
 
+    `assignor` defaults to "range", which gives partition i of joined topics to one member, as classic groups do by
+    default. If `members` is that output for a KIP-848 group, it defaults to "uniform", as on the brokers.
+
     >>> from podstripe import Member
     >>> members = [Member("a"), Member("b"), Member("c", client_id="canary-1")]
     >>> topics = [{"name": "orders", "partitions": 8}]

@@ -30,12 +30,13 @@ def partitioner(
     Keyless records stick to a partition for `batch_size` bytes, which defaults to 16384. `topic` appears in errors.
     It is required if the rule exempts topics by name or prefix, as it is for `partition_for` and `key_growth`.
 
-    With `preserve_keys`, a key keeps the partition that the stock partitioner with this `hash` (default "murmur2")
-    gives it, unless that partition belongs to the other traffic.
+    `preserve_keys` is required if the rule splits the topic. If true, a key keeps the partition that the stock
+    partitioner with this `hash` (default "murmur2") gives it, unless that partition belongs to the other traffic. If
+    false, keys are hashed over the traffic's partitions, as in podstripe 0.7 and earlier without the option.
 
-    >>> own = partitioner(20, canary={"interval": 10}, traffic="canary")
+    >>> own = partitioner(20, canary={"interval": 10}, traffic="canary", preserve_keys=True)
     >>> own.partition(b"order-1"), own.partition(None, size=120, random=1)
-    (9, 19)
+    (19, 19)
     """
     return Partitioner(dict(locals()))
 
@@ -57,10 +58,11 @@ def partition_for(
     """Return the partition for each key. Use `None` for a keyless record.
 
     Keyless records require `random`: numbers from 0 to 2147483647, consumed one per batch. `sizes` lists record sizes
-    in bytes, and `available` lists the partitions that have a leader.
+    in bytes, and `available` lists the partitions that have a leader. Keyed records require `preserve_keys`, as for
+    `partitioner`.
 
-    >>> partition_for(["order-1", b"order-2"], 20, canary={"interval": 10}).partitions
-    (17, 10)
+    >>> partition_for(["order-1", b"order-3"], 20, canary={"interval": 10}, preserve_keys=True).partitions
+    (6, 5)
     """
     request = dict(locals())
     # Elsewhere bytes are text that nobody has decoded.
@@ -74,6 +76,8 @@ def key_growth(
     partitions: int, total_partitions: int, *, canary: CanaryLike | None = None, topic: str | None = None
 ) -> KeyGrowth:
     """Compute how many keys change partition when a topic grows, with and without the canary rule.
+
+    The figures for canary and other traffic are those of `preserve_keys=False`.
 
     >>> growth = key_growth(10, 12, canary={"interval": 5})
     >>> growth.without_rule.moved.percent, growth.canary.moved.percent

@@ -25,7 +25,6 @@ mod partition_set;
 mod partitioner;
 mod sticky;
 
-pub(crate) use assign::assign_exempting;
 pub use assign::{Assigned, AssignedMember, Assignor, ClientRadius, ClientReach, assign};
 pub use key_growth::{KeyGrowth, SetGrowth, key_growth};
 pub use key_hash::KeyHash;

@@ -8,9 +8,9 @@ use crate::{analysis::Share, placement::CanarySpec};
 /// ```
 /// use podstripe::{client::{PartitionSet, Partitioner, Traffic}, placement::CanarySpec};
 /// let canary = CanarySpec { interval: 10, ..CanarySpec::default() };
-/// let of = |traffic| Partitioner::new(PartitionSet::new(20, &canary, traffic), 16_384);
-/// assert_eq!(of(Traffic::Canary).for_key(b"order-1"), 9);
-/// assert_eq!(of(Traffic::Other).for_key(b"order-1"), 17);
+/// let of = |traffic| Partitioner::new(PartitionSet::new(20, &canary, traffic), 16_384, true);
+/// assert_eq!(of(Traffic::Canary).for_key(b"order-1"), 19);
+/// assert_eq!(of(Traffic::Other).for_key(b"order-1"), 6);
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Partitioner {
@@ -22,22 +22,18 @@ pub struct Partitioner {
 
 impl Partitioner {
     /// Creates a partitioner that switches partition after `batch_size` bytes of unkeyed records.
+    ///
+    /// With `preserve_keys`, a key keeps its stock partition if that is in `set`. Otherwise keys are hashed over `set`,
+    /// which moves most of them. That was the default until version 0.7.
     #[must_use]
-    pub const fn new(set: PartitionSet, batch_size: u32) -> Self {
-        Self { set, sticky: Sticky::new(batch_size), hash: KeyHash::Murmur2, preserve_keys: false }
+    pub const fn new(set: PartitionSet, batch_size: u32, preserve_keys: bool) -> Self {
+        Self { set, sticky: Sticky::new(batch_size), hash: KeyHash::Murmur2, preserve_keys }
     }
 
     /// Sets the key hash. The default is murmur2.
     #[must_use]
     pub const fn with_hash(mut self, hash: KeyHash) -> Self {
         self.hash = hash;
-        self
-    }
-
-    /// Sets whether a key keeps its stock partition wherever this traffic may use it. The default is `false`.
-    #[must_use]
-    pub const fn with_preserve_keys(mut self, preserve_keys: bool) -> Self {
-        self.preserve_keys = preserve_keys;
         self
     }
 

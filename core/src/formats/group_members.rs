@@ -27,7 +27,7 @@ struct Columns {
     has_epochs: bool,
 }
 
-/// Reads the table: the members as a request gives them, and the topics that they read between them.
+/// Returns the members as a request gives them, the topics that they read, and whether the group is classic (has no epochs).
 ///
 /// # Errors
 /// `PARSE_ERROR` with the line, for one that cannot be read, for members of a second group, and for a table made without
@@ -36,10 +36,10 @@ pub(crate) fn group_members(
     source: &str,
     text: &str,
     notes: &mut Vec<Finding>,
-) -> Result<(Value, BTreeSet<String>), Error> {
+) -> Result<(Value, BTreeSet<String>, bool), Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let (mut columns, mut skipped) = (None, Skipped::default());
-    let mut group = None;
+    let (mut group, mut is_classic) = (None, true);
     let (mut members, mut topics) = (Vec::new(), BTreeSet::new());
     for line in Line::all(source, text) {
         let Some(columns) = columns else {
@@ -58,6 +58,7 @@ pub(crate) fn group_members(
             ));
         }
         topics.extend(row.partitions.iter().map(|(topic, _)| topic.clone()));
+        is_classic &= !row.has_epoch;
         members.push(row.into_value());
     }
     if columns.is_none() {
@@ -72,7 +73,7 @@ pub(crate) fn group_members(
         "the table does not show subscriptions, so members are assumed to subscribe to all topics that the group \
          reads now",
     ));
-    Ok((Value::List(members), topics))
+    Ok((Value::List(members), topics, is_classic))
 }
 
 /// The columns, if the line is the heading.
@@ -95,6 +96,7 @@ struct Row<'t> {
     id: &'t str,
     instance_id: Option<&'t str>,
     client_id: &'t str,
+    has_epoch: bool,
     partitions: Vec<(String, Vec<Value>)>,
 }
 
@@ -118,18 +120,14 @@ impl<'t> Row<'t> {
         }
         let client_id = word()?;
         let count = line.number("a number of partitions", word()?)?;
-        let assignment = if columns.has_epochs {
-            word()?; // the epoch
-            word()?
-        } else {
-            rest
-        };
+        let (has_epoch, assignment) =
+            if columns.has_epochs { (word()? != "-", word()?) } else { (false, rest) };
         let partitions = if assignment == "-" { Vec::new() } else { assigned(line, assignment)? };
         let listed: usize = partitions.iter().map(|(_, ids)| ids.len()).sum();
         if usize::try_from(count) != Ok(listed) {
             return Err(line.expected(format_args!("{count} partition(s), as the row says"), assignment));
         }
-        Ok(Self { group, id, instance_id, client_id, partitions })
+        Ok(Self { group, id, instance_id, client_id, has_epoch, partitions })
     }
 
     /// What a request says of the member.
@@ -179,7 +177,7 @@ billing  c31d                          /10.0.0.13 app-2     0           -
     fn read(text: &str) -> Result<(Value, Vec<String>, Vec<Finding>), String> {
         let mut notes = Vec::new();
         let read = group_members("members", text, &mut notes).map_err(|error| error.message().into());
-        read.map(|(members, topics)| (members, topics.into_iter().collect(), notes))
+        read.map(|(members, topics, _)| (members, topics.into_iter().collect(), notes))
     }
 
     fn json(text: &str) -> Value {

@@ -2,7 +2,7 @@
 
 use podstripe::{
     client::{Assigned, Assignor, CanaryMembers, GroupTopic, Member, assign},
-    placement::CanarySpec,
+    placement::{CanarySpec, Exemptions},
     state::TopicId,
 };
 use proptest::prelude::*;
@@ -19,7 +19,7 @@ struct Group {
 impl Group {
     fn assigned(&self, assignor: Assignor) -> Assigned {
         let canary = CanarySpec { interval: self.interval.cast_signed(), ..CanarySpec::default() };
-        assign(&self.members, &self.topics, assignor, &canary, &CanaryMembers::default())
+        assign(&self.members, &self.topics, assignor, &canary, &Exemptions::NONE, &CanaryMembers::default())
     }
 
     fn is_canary(&self, partition: u32) -> bool {

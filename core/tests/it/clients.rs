@@ -16,7 +16,7 @@ fn every(interval: i32) -> CanarySpec {
 }
 
 fn partitioner(partitions: u32, interval: i32, traffic: Traffic) -> Partitioner {
-    Partitioner::new(PartitionSet::new(partitions, &every(interval), traffic), 100)
+    Partitioner::new(PartitionSet::new(partitions, &every(interval), traffic), 100, false)
 }
 
 /// Whether KIP-1095 calls the partition a canary, said once more.

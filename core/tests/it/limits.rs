@@ -288,7 +288,7 @@ fn subscriptions_are_counted_before_an_assignment_looks_at_them() {
         let members: Vec<_> = (0..members).map(|at| json!({"id": at.to_string()})).collect();
         let topics: Vec<_> =
             (0..topics).map(|at| json!({"name": format!("t{at}"), "partitions": 1})).collect();
-        let request = json!({"members": members, "topics": topics}).to_string();
+        let request = json!({"members": members, "topics": topics, "assignor": "uniform"}).to_string();
         AssignPartitionsRequest::from_value(&Value::from_json("request", &request).unwrap())
     };
     assert_limit(

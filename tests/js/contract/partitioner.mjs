@@ -1,6 +1,6 @@
 import { caught, same, where } from "./expect.mjs";
 
-const PRODUCER = { partitions: 20, canary: { interval: 10 }, traffic: "canary" };
+const PRODUCER = { partitions: 20, canary: { interval: 10 }, traffic: "canary", preserveKeys: false };
 const KEYS = ["order-1", "", "żółć", "a key of more than one word"];
 
 export const partitioner = (api) =>
@@ -61,18 +61,30 @@ export const partitioner = (api) =>
       const first = pick({ topic: "a" }, "order-1", knowing("a", "b"));
       for (const context of [{}, knowing("a")]) same(pick({ topic: "b" }, "order-1", context), first);
     },
-    "plug-ins warn once if they move keys without being told to": () => {
-      const { warn } = console;
-      const partitionMetadata = Array.from({ length: 20 }, () => ({ leader: 1 }));
-      const warnings = ([interval, preserveKeys]) => {
-        let count = 0;
-        console.warn = () => (count += 1);
-        const pick = api.createPartitioner({ canary: { interval }, preserveKeys })();
-        for (const key of "abcdef") pick({ topic: "a", partitionMetadata, message: { key } });
-        console.warn = warn;
-        return count;
-      };
-      same([[10], [0], [10, false], [10, true]].map(warnings), [1, 0, 0, 0]);
+    "preserveKeys is required only where it changes a key's partition": () => {
+      const canary = { interval: 10 };
+      const off = { interval: 0 };
+      const rejected = [
+        () => api.partitioner({ partitions: 20, canary }),
+        () => api.partitionFor({ partitions: 20, canary, keys: ["a"] }),
+        () => api.createPartitioner({ canary }),
+        () => api.canaryPartitioner({ canary }),
+        // The option also selects this client's hash.
+        () => api.canaryPartitioner({ canary: off }),
+      ];
+      for (const create of rejected) same(caught(create).field, "preserveKeys");
+      same(api.partitioner({ partitions: 6, canary }).partition("order-1"), 4);
+      same(api.partitionFor({ partitions: 20, canary, keys: [null], random: [9] }).partitions, [10]);
+      api.createPartitioner({ canary: off });
+      api.canaryPartitioner({ canary: off, hash: "murmur2-unsigned" });
+    },
+    "preserved keys keep the partition of each client's hash": () => {
+      const partitions = Array.from({ length: 21 }, () => ({ leader: 1 }));
+      const producer = { canary: { interval: 3 }, preserveKeys: true };
+      const message = { key: "order-0" };
+      same(api.createPartitioner(producer)()({ topic: "a", partitionMetadata: partitions, message }), 4);
+      const metadata = { topics: new Map([["a", { partitions }]]) };
+      same(api.canaryPartitioner(producer)({ topic: "a" }, message.key, { metadata }), 6);
     },
     "a plug-in uses all partitions of an exempt topic": () => {
       const partitionMetadata = Array.from({ length: 20 }, () => ({ leader: 1 }));
@@ -84,7 +96,7 @@ export const partitioner = (api) =>
       same(["ledger", "orders"].map(used), [20, 2]);
     },
     "plug-ins of clients pick the same, and are refused before the first record": () => {
-      const producer = { canary: { interval: 10 }, traffic: "canary" };
+      const producer = { canary: { interval: 10 }, traffic: "canary", preserveKeys: false };
       const partitions = Array.from({ length: 20 }, (_, partitionId) => ({ partitionId, leader: partitionId - 9 }));
       const ofKafkajs = api.createPartitioner(producer)();
       const ofPlatformatic = api.canaryPartitioner(producer);

@@ -44,6 +44,7 @@ final class CanaryClients {
     for (String traffic : List.of("canary", "other")) {
       var settings = settings(bootstrap, traffic);
       settings.put("partitioner.class", "podstripe.kafka.CanaryPartitioner");
+      settings.put("canary.preserve.keys", "false");
       try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
         for (int at = 0; at < count; at += 1) {
           producer.send(new ProducerRecord<>(topic, at % 4 == 0 ? null : "java " + at, traffic));

@@ -2,7 +2,7 @@
 import { openProducer } from "./clients.mjs";
 
 const [client, bootstrap, topic, traffic, count] = process.argv.slice(2);
-const rule = { canary: { interval: 10 }, traffic };
+const rule = { canary: { interval: 10 }, traffic, preserveKeys: false };
 const messages = Array.from({ length: Number(count) }, (_, at) => ({
   topic,
   key: at % 4 === 0 ? undefined : `${client} ${at}`,

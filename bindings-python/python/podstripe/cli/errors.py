@@ -39,6 +39,7 @@ OPTIONS = {
     "topics[].partitions": "--partitions",
     "topics[].total_partitions": "--total-partitions",
     "total_partitions": "--grow-to",
+    "preserve_keys": "--preserve-keys for true, --no-preserve-keys for false",
     "topics[].start_partition": "--start-partition",
     "topics[].replication_factor": "--replication-factor",
     "topics[].expected_bytes": "--expected-bytes",

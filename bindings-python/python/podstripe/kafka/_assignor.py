@@ -22,8 +22,9 @@ class CanaryAssignor(AbstractPartitionAssignor):  # type: ignore[misc]
         own = CanaryAssignor({"interval": 10}, is_canary=True)
         KafkaConsumer("orders", group_id="billing", partition_assignment_strategy=[own])
 
-    Every member must use this assignor and set its own `is_canary`. Each set of partitions is assigned as Kafka's
-    group coordinator would assign it. Members report their current partitions, so a rebalance moves few of them.
+    Every member must use this assignor and set its own `is_canary`. Each set of partitions is assigned by range, as
+    in kafka-python's default, so one member reads partition i of joined topics. `assignor="uniform"` instead balances
+    across topics and moves few partitions in a rebalance, but does not suit joins.
     """
 
     name = "podstripe-canary"

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import time
-import warnings
 from collections.abc import Callable, Collection
 from copy import copy
-from functools import partial
 from types import NoneType
-from typing import Any, NamedTuple
+from typing import Any
 
 from .. import _native
 from .._loaded import rule_only
-from .._partitioner import partitioner
 from ..typing import CanaryLike, KeyHash, Traffic
 
 try:
@@ -28,20 +25,8 @@ LONGEST_WAIT = 10
 """Seconds that the first record of a topic waits for its number of partitions. Later ones wait a second at most, and go
 on with the number that was known."""
 
-KEYS_MOVE = (
-    "CanaryPartitioner maps most keys differently from this client's default partitioner and hash. Pass "
-    "preserve_keys=True to adopt it on an existing topic, or preserve_keys=False if the topic already uses this mapping"
-)
-
 ENDS_BATCH = 2**31 - 1
 """The size of a record whose client does not show it, so that the next one goes to another partition."""
-
-
-class _Route(NamedTuple):
-    """A topic's partitioner, and the key-preserving one that it is compared with."""
-
-    own: _native.Partitioner
-    preserving: _native.Partitioner
 
 
 class CanaryPartitioner(Base):  # type: ignore[misc]
@@ -53,12 +38,16 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
         AIOKafkaProducer(partitioner=own)                   # aiokafka
         own.produce(producer, "orders", b"value", b"key")   # confluent-kafka, which takes no partitioner from Python
 
-    With `preserve_keys=True`, a key keeps the partition that the client's default partitioner gives it, unless that
-    partition belongs to the other traffic. Otherwise keys are hashed over the traffic's partitions, which moves most
-    of them; this warns once unless `preserve_keys` is `False`.
+    `preserve_keys` is required with an interval above 1, because the wrong value moves most keys:
 
-    `hash` defaults to the client's own with `preserve_keys=True`, and otherwise to "murmur2". `traffic` defaults to
-    "other". aiokafka does not pass the topic to a partitioner, so it cannot exempt topics by name or prefix.
+    - `True`: a key keeps the partition that the client's default partitioner gives it, unless that partition belongs
+      to the other traffic. Use this for a new topic, or to adopt the partitioner on an existing one.
+    - `False`: keys are hashed over the traffic's partitions. Use this if podstripe 0.7 or earlier already wrote to the
+      topic without the option.
+
+    `hash` defaults to the client's own with `preserve_keys=True`, and otherwise to "murmur2". So confluent-kafka, whose
+    hash differs, needs one of the two options for keyed records at any interval. `traffic` defaults to "other".
+    aiokafka does not pass the topic to a partitioner, so it cannot exempt topics by name or prefix.
     """
 
     def __init__(
@@ -69,39 +58,28 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
         hash: KeyHash | None = None,
         preserve_keys: bool | None = None,
     ) -> None:
-        self._create = partial(partitioner, canary=rule_only(canary), traffic=traffic)
-        self._hash = hash
-        self._preserve_keys = preserve_keys
-        self._should_warn = preserve_keys is None
-        self._routes: dict[tuple[str | None, int, KeyHash], _Route] = {}
+        self._options = {"canary": rule_only(canary), "traffic": traffic, "hash": hash, "preserve_keys": preserve_keys}
+        self._ignores_empty_key = hash == "crc32" if hash else bool(preserve_keys)
+        self._routes: dict[tuple[str | None, int, KeyHash], _native.Partitioner] = {}
         self._known: dict[str, tuple[float, int, list[int]]] = {}
         # What is wrong is said now, and not with the first record.
         self._route(None, 1)
 
-    def _hash_for(self, client_hash: KeyHash) -> KeyHash | None:
-        return self._hash or (client_hash if self._preserve_keys else None)
-
-    def _route(self, topic: str | None, partitions: int, client_hash: KeyHash = "murmur2") -> _Route:
-        """Returns the partitioners for a topic with this many partitions."""
+    def _route(self, topic: str | None, partitions: int, client_hash: KeyHash = "murmur2") -> _native.Partitioner:
+        """Returns the partitioner for a topic with this many partitions."""
         route = self._routes.get((topic, partitions, client_hash))
         if route is None:
-            route = self._routes[topic, partitions, client_hash] = _Route(
-                self._create(
-                    partitions, topic=topic, hash=self._hash_for(client_hash), preserve_keys=self._preserve_keys
-                ),
-                self._create(partitions, topic=topic, hash=self._hash or client_hash, preserve_keys=True),
-            )
+            request = {**self._options, "topic": topic, "partitions": partitions, "client_hash": client_hash}
+            route = self._routes[topic, partitions, client_hash] = _native.Partitioner(request)
         return route
 
-    def _next(self, route: _Route, key: bytes | None, size: int, available: Callable[[], Collection[int]]) -> int:
+    def _next(
+        self, route: _native.Partitioner, key: bytes | None, size: int, available: Callable[[], Collection[int]]
+    ) -> int:
         """The partition of a record. Its size and the partitions with a leader matter only if it has no key."""
         if key is None:
-            return route.own.partition(None, size=size, available=sorted(available()))
-        partition = route.own.partition(key)
-        if self._should_warn and partition != route.preserving.partition(key):
-            self._should_warn = False
-            warnings.warn(KEYS_MOVE, stacklevel=3)
-        return partition
+            return route.partition(None, size=size, available=sorted(available()))
+        return route.partition(key)
 
     def partition(
         self,
@@ -130,7 +108,8 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
             count, available = self._metadata(producer, topic)
             size = len(value or b"") if isinstance(value, (bytes, str, NoneType)) else ENDS_BATCH
             hashed = self._hashed_key(producer, topic, key, options.get("headers"))
-            options["partition"] = self._next(self._route(topic, count, "crc32"), hashed, size, lambda: available)
+            route = self._route(topic, count) if hashed is None else self._route(topic, count, "crc32")
+            options["partition"] = self._next(route, hashed, size, lambda: available)
         # By keyword, because `Producer` and `SerializingProducer` take these in opposite orders.
         producer.produce(topic, value=value, key=key, **options)
 
@@ -147,7 +126,7 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
                 raise KeySerializationError(error) from error
         data: bytes | None = key.encode() if isinstance(key, str) else key
         # librdkafka's default partitioner treats an empty key as no key.
-        return None if data == b"" and self._hash_for("crc32") == "crc32" else data
+        return None if data == b"" and self._ignores_empty_key else data
 
     def _metadata(self, producer: Any, topic: str) -> tuple[int, list[int]]:
         """Returns a topic's partition count and the partitions that have a leader."""

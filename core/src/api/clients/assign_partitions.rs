@@ -36,7 +36,7 @@ const FIELDS: &[Declared] = fields! {
     topics: "groupTopics",
     /// All topics of a cluster, instead of `topics`.
     current: "current",
-    /// Defaults to "uniform", as in Kafka.
+    /// Defaults to "range", as in a classic group, or to "uniform" if `members` is the table of a KIP-848 group.
     assignor: "assignor",
     /// The canary rule. Defaults to that of a cluster given as `current`.
     canary: "canary",
@@ -72,7 +72,7 @@ pub struct AssignPartitionsRequest {
     pub members: Vec<Member>,
     /// The topics.
     pub topics: Vec<GroupTopic>,
-    /// The server-side assignor to use.
+    /// The assignor to use.
     pub assignor: Assignor,
     /// The rule that selects canary partitions. Its pod is ignored.
     pub canary: CanarySpec,
@@ -111,12 +111,13 @@ impl AssignPartitionsRequest {
             let topics = topics_in(&object, &mut facts)?;
             let mut notes = facts.notes.collect(&[Part::Topics]);
             let members = object.required("members", "the members of the group")?;
-            let members = members_in(&members, &topics, &mut notes)?;
+            let (members, is_classic) = members_in(&members, &topics, &mut notes)?;
+            let assignor = if is_classic { Assignor::Range } else { Assignor::Uniform };
             let (canary, exempt) = rule_in(&object, &facts, &mut notes)?.unwrap_or_default();
             Ok(Self {
                 members,
                 topics,
-                assignor: object.optional_choice("assignor", &Assignor::NAMES)?.unwrap_or_default(),
+                assignor: object.optional_choice("assignor", &Assignor::NAMES)?.unwrap_or(assignor),
                 canary,
                 canary_members: CanaryMembers::new(
                     texts_in(&object, "canaryClientIds")?,
@@ -201,22 +202,22 @@ fn topics_of(state: &ClusterState) -> Vec<GroupTopic> {
     topics.collect()
 }
 
-/// The members as data, as JSON, or as `kafka-consumer-groups` prints them.
+/// Reads the members from data, JSON or the output of `kafka-consumer-groups`, and whether their group is classic.
 fn members_in(
     field: &Field<'_>,
     topics: &[GroupTopic],
     notes: &mut Vec<Finding>,
-) -> Result<Vec<Member>, Error> {
+) -> Result<(Vec<Member>, bool), Error> {
     let names = || topics.iter().map(|topic| topic.name.clone()).collect();
-    let Value::Text(text) = field.value() else { return members_from(field, topics, &names()) };
+    let Value::Text(text) = field.value() else { return Ok((members_from(field, topics, &names())?, true)) };
     let path = field.path();
-    let (members, subscribed) = if opens_json(text) {
-        (Value::from_json(&path, text)?, names())
+    let (members, subscribed, is_classic) = if opens_json(text) {
+        (Value::from_json(&path, text)?, names(), true)
     } else {
-        let (members, read) = group_members(&path, text, notes)?;
-        (members, read.into_iter().collect())
+        let (members, read, is_classic) = group_members(&path, text, notes)?;
+        (members, read.into_iter().collect(), is_classic)
     };
-    members_from(&Top::of_text(&path, &members).field(), topics, &subscribed)
+    Ok((members_from(&Top::of_text(&path, &members).field(), topics, &subscribed)?, is_classic))
 }
 
 /// `subscribed` has the topics of members that do not name theirs.
@@ -266,7 +267,7 @@ fn members_from(
 pub fn assign_partitions(request: &AssignPartitionsRequest) -> Assigned {
     let AssignPartitionsRequest { members, topics, assignor, canary, canary_members, notes, exempt } =
         request;
-    let mut assigned = client::assign_exempting(members, topics, *assignor, canary, exempt, canary_members);
+    let mut assigned = client::assign(members, topics, *assignor, canary, exempt, canary_members);
     assigned.notes.splice(0..0, notes.iter().cloned());
     assigned
 }

@@ -38,10 +38,10 @@ pub(crate) const SIGNATURE: Signature = Signature {
 /// use podstripe::{api::{PartitionForRequest, partition_for}, client::{PartitionSet, Partitioner, Traffic}, placement::CanarySpec};
 ///
 /// let canary = CanarySpec { interval: 10, ..CanarySpec::default() };
-/// let producer = Partitioner::new(PartitionSet::new(20, &canary, Traffic::Canary), 16_384);
+/// let producer = Partitioner::new(PartitionSet::new(20, &canary, Traffic::Canary), 16_384, true);
 /// let result = partition_for(PartitionForRequest::new(producer, vec![Some(b"order-1".to_vec()), None]));
 /// // Nothing was drawn for the record without a key.
-/// assert_eq!(result.partitions, [Some(9), None]);
+/// assert_eq!(result.partitions, [Some(19), None]);
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -77,9 +77,10 @@ impl PartitionForRequest {
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         SIGNATURE.open(request, |object| {
             let most = MAX_VALUES as usize;
-            let (partitioner, note) = partitioner_from(&object)?;
             let keys = object.required("keys", "a list of keys")?.list("keys", most)?;
-            let mut read = Self::new(partitioner, keys.map(|key| key_from(&key)).collect::<Result<_, _>>()?);
+            let keys: Vec<_> = keys.map(|key| key_from(&key)).collect::<Result<_, _>>()?;
+            let (partitioner, note) = partitioner_from(&object, None, keys.iter().any(Option::is_some))?;
+            let mut read = Self::new(partitioner, keys);
             if let Some(sizes) = object.get("sizes")? {
                 read.sizes = sizes.ids("sizes in bytes", most)?.into_iter().map(i32::unsigned_abs).collect();
             }

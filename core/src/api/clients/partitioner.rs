@@ -32,7 +32,7 @@ pub(crate) const PRODUCER: &[Declared] = fields! {
     batch_size: "integer",
     /// Defaults to "murmur2". With `preserveKeys`, a plug-in defaults to its client's hash.
     hash: "keyHash",
-    /// Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false.
+    /// Whether a key keeps its stock partition, unless that belongs to the other traffic. Required if it affects keys.
     preserve_keys: "flag",
 };
 
@@ -41,19 +41,24 @@ pub(crate) const TOPIC: &[Declared] = fields! {
     topic: "text",
 };
 
+const PLUGIN: &[Declared] = fields! {
+    /// Set by a plug-in: the hash of its client's default partitioner.
+    client_hash: "keyHash",
+};
+
 const PARTITIONER: Signature =
-    Signature { what: "a partitioner", groups: &[TOPIC, PRODUCER], required: &["partitions"] };
+    Signature { what: "a partitioner", groups: &[TOPIC, PRODUCER, PLUGIN], required: &["partitions"] };
 
 /// Creates a partitioner for one topic from `{topic, partitions, canary, traffic, batchSize, hash, preserveKeys}`.
 /// Errors name the topic, if it is given.
 ///
-/// Client plug-ins reuse it until the partition count changes, because parsing a request per record would dominate the
-/// cost.
+/// Client plug-ins add `clientHash`, the hash of their client. They reuse the result until the partition count changes,
+/// because parsing a request per record would dominate the cost.
 ///
 /// ```
 /// use podstripe::{api::partitioner, value::Value};
-/// let request = Value::from_json("request", r#"{"partitions": 20, "canary": {"interval": 10}, "traffic": "canary"}"#)?;
-/// assert_eq!(partitioner(&request)?.for_key(b"order-1"), 9);
+/// let request = Value::from_json("request", r#"{"partitions": 20, "canary": {"interval": 10}, "preserveKeys": true}"#)?;
+/// assert_eq!(partitioner(&request)?.for_key(b"order-1"), 6);
 /// # Ok::<(), podstripe::Error>(())
 /// ```
 ///
@@ -62,7 +67,8 @@ const PARTITIONER: Signature =
 pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
     PARTITIONER.open(request, |object| {
         let topic = object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
-        match (partitioner_from(&object), topic) {
+        let client_hash = object.optional_choice("clientHash", KeyHash::NAMES)?;
+        match (partitioner_from(&object, client_hash, true), topic) {
             (Err(error), Some(topic)) => Err(error.with_topic(topic)),
             (read, _) => Ok(read?.0),
         }
@@ -129,24 +135,37 @@ pub(crate) fn key_from(field: &Field<'_>) -> Result<Option<Vec<u8>>, Error> {
     }))
 }
 
-/// The partitioner, and what there is to say if the rule does not cut the topic.
-pub(crate) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Option<Finding>), Error> {
+/// Returns the partitioner, and a note if the rule does not split the topic.
+///
+/// `preserveKeys` is required wherever it changes a key's partition: true would move the keys of a producer that ran 0.7
+/// without it, and false those of any other. A plug-in may write to any topic, so this topic's size does not excuse it.
+pub(crate) fn partitioner_from(
+    object: &Object<'_>,
+    client_hash: Option<KeyHash>,
+    has_keys: bool,
+) -> Result<(Partitioner, Option<Finding>), Error> {
     let partitions = partitions_in(object, "partitions")?;
     let (canary, exempt) = topic_canary_in(object, partitions)?;
     let traffic = object.optional_choice("traffic", &Traffic::NAMES)?;
-    let set = PartitionSet::new(
-        partitions,
-        canary.as_ref().unwrap_or(&CanarySpec::default()),
-        traffic.unwrap_or_default(),
-    );
+    let is_mentioned = canary.is_some() || traffic.is_some();
+    let canary = canary.unwrap_or_default();
+    let set = PartitionSet::new(partitions, &canary, traffic.unwrap_or_default());
+    let note = set.note(&canary).filter(|_| is_mentioned);
     let batch_size = object.optional_number("batchSize", i32::MAX, ErrorCode::InvalidConfig)?;
-    // Who speaks of no canary at all does not have to be told that there is none.
-    let note =
-        if canary.is_none() && traffic.is_none() { None } else { set.note(&canary.unwrap_or_default()) };
-    let partitioner = Partitioner::new(set, batch_size.unwrap_or(DEFAULT_BATCH_SIZE))
-        .with_hash(object.optional_choice("hash", KeyHash::NAMES)?.unwrap_or_default())
-        .with_preserve_keys(object.flag_or("preserveKeys", false)?);
-    Ok((partitioner, exempt.or(note)))
+    let hash = object.optional_choice("hash", KeyHash::NAMES)?;
+    let hash_if = |preserve_keys| hash.or(client_hash.filter(|_| preserve_keys)).unwrap_or_default();
+    let splits = if client_hash.is_some() { canary.interval > 1 } else { set.len() < partitions };
+    if has_keys && (splits || hash_if(true) != hash_if(false)) {
+        object.required(
+            "preserveKeys",
+            "true or false, because the wrong value moves most keys to other partitions. Choose true for a new \
+             topic, or if the keys must stay where the client's default partitioner put them. Choose false if \
+             podstripe 0.7 or earlier already wrote to the topic without this option",
+        )?;
+    }
+    let preserve_keys = object.flag_or("preserveKeys", false)?;
+    let partitioner = Partitioner::new(set, batch_size.unwrap_or(DEFAULT_BATCH_SIZE), preserve_keys);
+    Ok((partitioner.with_hash(hash_if(preserve_keys)), exempt.or(note)))
 }
 
 /// How many partitions a topic has.

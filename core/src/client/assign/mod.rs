@@ -34,13 +34,13 @@ use crate::{
     value::brief,
 };
 
-/// A server-side partition assignor.
+/// A partition assignor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Assignor {
-    /// `"uniform"`: balances across all topics and keeps existing assignments where possible. The default.
-    #[default]
+    /// `"uniform"`: balances across all topics and keeps existing assignments where possible.
     Uniform,
-    /// `"range"`: assigns consecutive partitions of each topic.
+    /// `"range"`: assigns consecutive partitions of each topic, which keeps joined topics together. The default.
+    #[default]
     Range,
 }
 
@@ -57,22 +57,11 @@ impl Assignor {
     }
 }
 
-/// Assigns the partitions of the topics to the members of a group.
+/// Assigns the partitions of the topics to the members of a group. Exempt topics have no canary partitions.
 ///
 /// Topic names must be unique, and each partition must have at most one owner.
 #[must_use]
 pub fn assign(
-    members: &[Member],
-    topics: &[GroupTopic],
-    assignor: Assignor,
-    canary: &CanarySpec,
-    canaries: &CanaryMembers,
-) -> Assigned {
-    assign_exempting(members, topics, assignor, canary, &Exemptions::NONE, canaries)
-}
-
-/// Like [`assign`], but exempt topics have no canary partitions.
-pub(crate) fn assign_exempting(
     members: &[Member],
     topics: &[GroupTopic],
     assignor: Assignor,

@@ -35,7 +35,7 @@ fn preserving_moves_only_the_keys_of_canary_partitions_and_spreads_them_evenly()
 #[test]
 fn preserved_canary_traffic_stays_on_canary_partitions() {
     let set = PartitionSet::new(25, &CanarySpec { interval: 10, ..CanarySpec::default() }, Traffic::Canary);
-    let partitioner = Partitioner::new(set, 1).with_preserve_keys(true);
+    let partitioner = Partitioner::new(set, 1, true);
     assert!((0..1000_u32).all(|key| [9, 19].contains(&partitioner.for_key(&key.to_be_bytes()))));
 }
 

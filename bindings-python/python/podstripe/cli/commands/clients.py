@@ -44,8 +44,13 @@ def partition_for(
         ),
     ] = None,
     preserve_keys: Annotated[
-        bool, option("--preserve-keys", "Redirect only the keys whose partition belongs to the other traffic.")
-    ] = False,
+        bool | None,
+        option(
+            "--preserve-keys/--no-preserve-keys",
+            "Redirect only the keys whose partition belongs to the other traffic, or hash all keys again. One is "
+            "required if the rule splits the topic.",
+        ),
+    ] = None,
     topic: Annotated[str | None, option("--topic", "Topic name, to check for an exemption.", metavar="NAME")] = None,
 ) -> Result:
     """Show the partition for each key.
@@ -91,7 +96,7 @@ def assign(
     ],
     assignor: Annotated[
         Literal["uniform", "range"] | None,
-        option("--assignor", "Server-side assignor (group.remote.assignor). [default: uniform]"),
+        option("--assignor", "Assignment strategy. [default: range, or uniform if --members shows a KIP-848 group]"),
     ] = None,
     canary_client_ids: Annotated[
         list[str] | None,
@@ -104,9 +109,9 @@ def assign(
 ) -> Result:
     """Assign partitions to consumer group members.
 
-    Computes the assignment as the group coordinator does (KIP-848), but gives canary partitions to canary members and
-    all other partitions to the remaining members. Also shows the blast radius of a bad canary client build. Use - as a
-    FILE to read standard input.
+    Computes the assignment as Kafka's assignors do, but gives canary partitions to canary members and all other
+    partitions to the remaining members. Also shows the blast radius of a bad canary client build. Use - as a FILE to
+    read standard input.
 
     \b
     Examples:

@@ -56,9 +56,24 @@ class PluginsTest {
   }
 
   @Test
+  void thePartitionerRequiresPreserveKeysWhereTheCoreDoes() {
+    var core = new Podstripe();
+    var request = new PartitionForRequest(20, List.<Object>of("key"));
+    for (int interval : List.of(0, 1)) {
+      core.partitionFor(request.withCanary(new Canary(interval)));
+      new CanaryPartitioner().configure(Map.of("canary.interval", interval));
+    }
+    for (int interval : List.of(2, 10)) {
+      var expected = assertThrows(PodstripeException.class, () -> core.partitionFor(request.withCanary(new Canary(interval))));
+      var error = assertThrows(ConfigException.class, () -> new CanaryPartitioner().configure(Map.of("canary.interval", interval)));
+      assertEquals(expected.getMessage().replace("preserveKeys", "canary.preserve.keys"), error.getMessage());
+    }
+  }
+
+  @Test
   void anExemptTopicHasNoCanaryPartitions() {
     for (String setting : List.of("canary.exempt.topics", "canary.exempt.prefixes")) {
-      Map<String, ?> settings = Map.of("canary.interval", 10, "canary.traffic", "canary", setting, "t");
+      Map<String, ?> settings = Map.of("canary.interval", 10, "canary.traffic", "canary", "canary.preserve.keys", true, setting, "t");
       var partitioner = new CanaryPartitioner();
       partitioner.configure(settings);
       var used = IntStream.range(0, 500).map(at -> partitioner.partition("t", at, ("key " + at).getBytes(UTF_8), null, null, cluster(20)));
@@ -80,14 +95,14 @@ class PluginsTest {
   }
 
   @Test
-  void rangeKeepsJoinedTopicsTogether() {
+  void theDefaultKeepsJoinedTopicsTogether() {
     Node[] nodes = {new Node(1, "localhost", 9092)};
     List<String> topics = List.of("left", "right");
     var infos = topics.stream().flatMap(name -> IntStream.range(0, 21).mapToObj(id -> new PartitionInfo(name, id, nodes[0], nodes, nodes)));
     Map<String, Subscription> subscriptions = new HashMap<>();
     var member = new CanaryAssignor();
     for (String id : List.of("a", "b", "c", "canary")) {
-      member.configure(Map.of("canary.interval", 10, "canary.traffic", id.equals("canary") ? id : "other", "canary.assignor", "range"));
+      member.configure(Map.of("canary.interval", 10, "canary.traffic", id.equals("canary") ? id : "other"));
       subscriptions.put(id, new Subscription(topics, member.subscriptionUserData(Set.copyOf(topics))));
     }
     var cluster = new Cluster("c", List.of(nodes), infos.toList(), Set.of(), Set.of());
@@ -104,7 +119,7 @@ class PluginsTest {
     Map<String, Subscription> subscriptions = new HashMap<>();
     for (String id : ids) {
       var member = members.computeIfAbsent(id, unused -> new CanaryAssignor());
-      member.configure(Map.of("canary.interval", 10, "canary.traffic", id.equals("canary") ? id : "other"));
+      member.configure(Map.of("canary.interval", 10, "canary.traffic", id.equals("canary") ? id : "other", "canary.assignor", "uniform"));
       subscriptions.put(id, new Subscription(List.of("t"), member.subscriptionUserData(Set.of("t"))));
     }
     var result = members.get(ids[0]).assign(cluster(20), new GroupSubscription(subscriptions)).groupAssignment();

@@ -25,7 +25,8 @@ import podstripe.Podstripe;
  * Assigns canary partitions to a group's canary members, and the rest to the other members.
  *
  * <p>Set it as every member's {@code partition.assignment.strategy}, with {@code canary.interval} and {@code
- * canary.traffic} ("canary" or "other"). If the members join topics, also set {@code canary.assignor=range}.
+ * canary.traffic} ("canary" or "other"). It assigns by range, as Kafka's consumer does by default, so one member reads partition i of
+ * joined topics. {@code canary.assignor=uniform} moves fewer partitions in a rebalance, but does not suit joins.
  */
 public final class CanaryAssignor implements ConsumerPartitionAssignor, Configurable {
   private static final JsonMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.Uuid;
@@ -51,7 +52,13 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
   private void warmUp() {
     var members = List.of(new Member("a").withPartitions(Map.of("t", List.of(0))), new Member("b").withCanary(true));
     var topics = List.of(new AssignPartitionsRequestTopic("t", 20));
-    podstripe.assignPartitions(new AssignPartitionsRequest(members).withTopics(topics).withCanary(settings.rule()));
+    podstripe.assignPartitions(request(members, topics));
+  }
+
+  /** Kafka's default for KIP-848 groups is the uniform assignor. */
+  private AssignPartitionsRequest request(List<Member> members, List<AssignPartitionsRequestTopic> topics) {
+    String assignor = Objects.requireNonNullElse(settings.assignor(), "uniform");
+    return new AssignPartitionsRequest(members).withTopics(topics).withCanary(settings.rule()).withAssignor(assignor);
   }
 
   @Override
@@ -80,7 +87,7 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
         .filter(topic -> describer.numPartitions(topic) > 0)
         .map(topic -> new AssignPartitionsRequestTopic(topic.toString(), describer.numPartitions(topic)))
         .toList();
-    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(settings.rule()).withAssignor(settings.assignor());
+    var request = request(members, topics);
     Map<String, MemberAssignment> assignments = new HashMap<>();
     try {
       for (var member : podstripe.assignPartitions(request).members()) {

@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.producer.Partitioner;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
 
 /**
  * Routes a producer's records to either the canary or the non-canary partitions of each topic.
  *
  * <p>Set {@code canary.interval}, {@code canary.traffic} ("canary" or "other") and {@code canary.preserve.keys}. If the last is true,
- * a key keeps the partition that Kafka's partitioner gives it, unless that partition belongs to the other traffic.
+ * a key keeps the partition that Kafka's partitioner gives it, unless that partition belongs to the other traffic. Set it to false
+ * only if podstripe 0.7 or earlier already wrote to the topic without it. It is required with an interval above 1.
  *
  * <p>This is plain Java, because a call into the core would cost more than sending the record. A test compares the two.
  */
@@ -25,7 +26,6 @@ public final class CanaryPartitioner implements Partitioner {
   private record Batch(int partition, int bytes) {}
 
   private final Map<String, Batch> batches = new ConcurrentHashMap<>();
-  private final AtomicBoolean shouldWarn = new AtomicBoolean();
   private final Map<String, Integer> intervals = new ConcurrentHashMap<>();
   private CanarySettings canary;
   private boolean preserveKeys;
@@ -34,10 +34,14 @@ public final class CanaryPartitioner implements Partitioner {
   @Override
   public void configure(Map<String, ?> settings) {
     canary = CanarySettings.of(settings);
+    if (canary.preserveKeys() == null && canary.interval() > 1) {
+      throw new ConfigException("canary.preserve.keys: missing; expected true or false, because the wrong value moves most keys to other "
+          + "partitions. Choose true for a new topic, or if the keys must stay where the client's default partitioner put them. Choose "
+          + "false if podstripe 0.7 or earlier already wrote to the topic without this option");
+    }
     intervals.clear();
     isCanary = canary.isCanary();
     preserveKeys = Boolean.TRUE.equals(canary.preserveKeys());
-    shouldWarn.set(canary.preserveKeys() == null);
   }
 
   @Override
@@ -45,24 +49,12 @@ public final class CanaryPartitioner implements Partitioner {
     int partitions = cluster.partitionCountForTopic(topic);
     int interval = intervals.computeIfAbsent(topic, canary::intervalOf);
     if (keyBytes != null) {
-      return forHash(interval, partitions, hash(keyBytes));
+      int hash = hash(keyBytes);
+      return preserveKeys ? preserved(interval, partitions, hash) : own(interval, partitions, hash);
     }
     int size = valueBytes == null ? 0 : valueBytes.length;
     return batches.compute(topic, (name, batch) -> next(batch, size, interval, partitions, cluster.availablePartitionsForTopic(name)))
         .partition;
-  }
-
-  private int forHash(int interval, int partitions, int hash) {
-    if (preserveKeys) {
-      return preserved(interval, partitions, hash);
-    }
-    int partition = own(interval, partitions, hash);
-    if (shouldWarn.get() && partition != preserved(interval, partitions, hash) && shouldWarn.getAndSet(false)) {
-      System.getLogger(CanaryPartitioner.class.getName()).log(System.Logger.Level.WARNING,
-          "CanaryPartitioner maps most keys differently from the default partitioner. Set canary.preserve.keys to true to adopt it on "
-              + "an existing topic, or to false if the topic already uses this mapping");
-    }
-    return partition;
   }
 
   private int preserved(int interval, int partitions, int hash) {

@@ -15,7 +15,7 @@ import org.apache.kafka.common.internals.Topic;
 import podstripe.Canary;
 import podstripe.Exemptions;
 
-/** The settings of the plug-ins. {@code preserveKeys} is null if it is not set. */
+/** The settings of the plug-ins. {@code preserveKeys} and {@code assignor} are null if they are not set. */
 record CanarySettings(
     int interval, boolean isCanary, Boolean preserveKeys, String instanceIdPrefix, Exemptions exempt, String assignor) {
   private static final ConfigDef KNOWN = new ConfigDef()
@@ -25,7 +25,7 @@ record CanarySettings(
       .define("canary.exempt.topics", Type.LIST, "", Importance.MEDIUM, "Topics without canary partitions")
       .define("canary.exempt.prefixes", Type.LIST, "", Importance.MEDIUM, "Prefixes of topics without canary partitions")
       .define("canary.exempt.internal", Type.BOOLEAN, false, Importance.LOW, "Whether internal topics are exempt")
-      .define("canary.assignor", Type.STRING, "uniform", ValidString.in("uniform", "range"), Importance.HIGH, "Joins need range")
+      .define("canary.assignor", Type.STRING, "range", ValidString.in("uniform", "range"), Importance.HIGH, "Joins need range")
       .define("canary.instance.id.prefix", Type.STRING, "canary", new NonEmptyString(), Importance.HIGH, "Marks canary members");
 
   static CanarySettings of(Map<String, ?> settings) {
@@ -37,7 +37,7 @@ record CanarySettings(
         (String) own.get("canary.instance.id.prefix"),
         new Exemptions(
             names(own, "canary.exempt.topics"), names(own, "canary.exempt.prefixes"), (Boolean) own.get("canary.exempt.internal")),
-        (String) own.get("canary.assignor"));
+        settings.containsKey("canary.assignor") ? (String) own.get("canary.assignor") : null);
   }
 
   private static List<String> names(Map<String, Object> own, String setting) {
