@@ -73,6 +73,8 @@ const fn class_of(code: ErrorCode) -> &'static str {
         ErrorCode::RemoteBeyondLogEnd => "RemoteBeyondLogEndError",
         ErrorCode::ReassignmentInProgress => "ReassignmentInProgressError",
         ErrorCode::PartitionIdsNotContiguous => "PartitionIdsNotContiguousError",
+        ErrorCode::ExportRefused => "ExportRefusedError",
+        ErrorCode::RuleUnknown => "RuleUnknownError",
         ErrorCode::Internal => "InternalError",
     }
 }

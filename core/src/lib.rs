@@ -10,6 +10,7 @@
 //! let cluster = ClusterModel::from_brokers((1..=6).map(Broker::new))?
 //!     .with_pod("stable", [1, 2, 3])?
 //!     .with_pod("canary", [4, 5, 6])?
+//!     .with_rack_aware(false)
 //!     .with_canary(CanarySpec { pod: "canary".into(), interval: 10 })?;
 //! let placed = cluster.place(&PlaceOptions::default().topics([TopicRequest::new("orders", 20, 3)]).seed(42))?;
 //! let orders = placed.topic("orders").expect("it was asked for");

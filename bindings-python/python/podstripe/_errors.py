@@ -111,7 +111,15 @@ class ConflictingPodRulesError(PlacementError):
 
 
 class RacksUnknownError(PlacementError):
-    """Racks are required, but the input format has none."""
+    """The input has no racks, so no brokers are chosen."""
+
+
+class RuleUnknownError(PlacementError):
+    """The cluster may have a published rule that was not read, so no brokers are chosen."""
+
+
+class ExportRefusedError(PlacementError):
+    """A result has an error, or the format would lose a part of it. `allow_errors=True` exports it anyway."""
 
 
 class RacksIncompleteError(PlacementError):

@@ -447,14 +447,13 @@ impl FindingCode {
             | Self::OrdinaryInsidePod
             | Self::PodAllFenced
             | Self::PodTooSmall
-            | Self::RuleIgnored
+            | Self::QuorumLost
             | Self::UnderMinIsr
             | Self::UnknownBroker
             | Self::UnknownPartition
             | Self::UnknownPod => &[Error],
             // An error of what cannot be done; a plan that is made around it warns.
-            Self::CancelFirst
-            | Self::CanaryNotDeployed
+            Self::CanaryNotDeployed
             | Self::CreationRejected
             | Self::ExposureTooHigh
             | Self::HandBackUnavailable
@@ -471,6 +470,7 @@ impl FindingCode {
             | Self::RestartBlocked
             | Self::RestartNeedsDowntime
             | Self::RuleConflict
+            | Self::RuleIgnored
             | Self::RuleUnknown
             | Self::NothingLeftInSync
             | Self::NothingToCopyFrom
@@ -478,7 +478,9 @@ impl FindingCode {
             | Self::SuspectBroker
             | Self::ThrottleTooLow
             | Self::TooFewBrokers => &[Error, Warning],
-            Self::DrainIncomplete
+            Self::CancelFirst
+            | Self::LimitTooLow
+            | Self::DrainIncomplete
             | Self::DrainedBroker
             | Self::IsolationBroken
             | Self::PodRacksNarrow
@@ -493,7 +495,8 @@ impl FindingCode {
             | Self::DiskGrowth
             | Self::PreferredLeaderUnavailable
             | Self::LeaderSkew
-            | Self::LimitTooLow
+            | Self::MixedReplicationFactors
+            | Self::UnevenRacks
             | Self::LittleBenefit
             | Self::NoSpareBroker
             | Self::PodDependency
@@ -508,7 +511,9 @@ impl FindingCode {
             | Self::ReassignmentInFlight
             | Self::UnavailableBrokerKept
             | Self::ThrottleLeftBehind => &[Warning, Info],
-            Self::DirectoryMove | Self::PlanStale => &[Error, Info],
+            Self::DirectoryMove | Self::EmptyBrokerFilled | Self::HigherFactorKept | Self::PlanStale => {
+                &[Error, Info]
+            }
             _ if self.is_only_info() => &[Info],
             _ => &[Warning],
         }
@@ -518,6 +523,44 @@ impl FindingCode {
         matches!(
             self,
             Self::AlreadyUnderMinIsr
+                | Self::DefaultUsed
+                | Self::DuplicateReplicas
+                | Self::EmptyListing
+                | Self::FencedBrokersMissing
+                | Self::FieldsIgnored
+                | Self::KeysMove
+                | Self::LargePartition
+                | Self::LeadersUnknown
+                | Self::LinesSkipped
+                | Self::ListingMayBePartial
+                | Self::NoCanaryMember
+                | Self::NoCanaryPartition
+                | Self::NoLog
+                | Self::NotRead
+                | Self::NothingListed
+                | Self::NullRack
+                | Self::OnlyCanaryMembers
+                | Self::OnlyCanaryPartitions
+                | Self::OrderChanged
+                | Self::OverLimit
+                | Self::PartitionErrors
+                | Self::PartitionsOffline
+                | Self::RenamedLogsNotShown
+                | Self::RollbackRejected
+                | Self::RuleReplaced
+                | Self::RulesDiffer
+                | Self::SeveralOutputs
+                | Self::SourceBrokerDown
+                | Self::SubscriptionsUnknown
+                | Self::ThrottleOverrun
+                | Self::TopicExists
+                | Self::TopicIdUnknown
+                | Self::TopicRecreated
+                | Self::TopicsFiltered
+                | Self::TopicsMissing
+                | Self::UnknownBrokers
+                | Self::UnusableBrokers
+                | Self::WritesMeasured
                 | Self::BrokerNotCordoned
                 | Self::DemotedBroker
                 | Self::DiskSkew
@@ -527,7 +570,6 @@ impl FindingCode {
                 | Self::RackDependency
                 | Self::RackRetiring
                 | Self::UnreplicatedTopic
-                | Self::EmptyBrokerFilled
                 | Self::GoalNotRecorded
                 | Self::ExposureBelowIntended
                 | Self::ExposureCanGrow

@@ -1,0 +1,289 @@
+"""With the defaults, no harmful change comes out of any route."""
+
+import json
+import os
+import pickle
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+from healthy import GB, Healthy, command_in
+
+import podstripe
+from podstripe import Canary, PlacementError, Topic, load
+
+PACKAGES = Path(os.environ.get("PACKAGES", Path(__file__).parents[2] / "target/npm/node_modules"))
+NEW = {"name": "new", "partitions": 6, "replicationFactor": 3}
+PLACE = "place --topic new --partitions 6 --replication-factor 3"
+
+
+def healthy():
+    return Healthy(9).snapshot()
+
+
+def changed(change):
+    snapshot = json.loads(healthy())
+    change(snapshot)
+    return json.dumps(snapshot)
+
+
+def without_racks():
+    return changed(lambda it: [broker.pop("rack") for broker in it["brokers"]])
+
+
+def with_unread_rule():
+    rows = [{"partition": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}]
+    return changed(lambda it: it["topics"].append({"name": "__podstripe_rule", "partitions": rows}))
+
+
+def once_drained():
+    cluster = Healthy(9)
+    cluster.run(json.loads(load(cluster.snapshot()).drain(1).to_reassignment_json()))
+    return cluster.snapshot()
+
+
+# The cluster, the method and its arguments as in JavaScript, the command, and the code of the error.
+HARMS = {
+    "a drain overfills a disk": (
+        lambda: Healthy(9, use=0.88).snapshot(),
+        ("drain", [[1, 4]]),
+        "drain --broker-list 1,4",
+        "DISK_FULL",
+    ),
+    "a drain has too few brokers": (
+        lambda: Healthy(3).snapshot(),
+        ("drain", [[3]]),
+        "drain --broker-list 3",
+        "TOO_FEW_BROKERS",
+    ),
+    "a drain refills a drained broker": (once_drained, ("drain", [[4]]), "drain --broker-list 4", "EMPTY_BROKER_FILLED"),
+    "a higher factor refills a drained broker": (
+        once_drained,
+        ("changeReplicationFactor", [4]),
+        "change-replication-factor --replication-factor 4",
+        "EMPTY_BROKER_FILLED",
+    ),
+    "topics that are not named lose replicas": (
+        healthy,
+        ("changeReplicationFactor", [2]),
+        "change-replication-factor --replication-factor 2",
+        "HIGHER_FACTOR_KEPT",
+    ),
+    "a generated plan overfills a disk": (
+        lambda: Healthy(9, use=0.88).snapshot(),
+        ("generate", [{"brokerIds": [1, 2, 3]}]),
+        "generate --broker-list 1,2,3",
+        "DISK_FULL",
+    ),
+    "the offsets topic grows": (
+        healthy,
+        ("addPartitions", ["__consumer_offsets", 10]),
+        "place --topic __consumer_offsets --total-partitions 60",
+        "PROTECTED_TOPIC",
+    ),
+    "Kafka rejects a config": (
+        healthy,
+        ("place", [[NEW | {"configs": {"retention.ms": "7d"}}]]),
+        f"{PLACE} --topic-config retention.ms=7d",
+        "CREATION_REJECTED",
+    ),
+    "a placement has no racks": (without_racks, ("place", [[NEW]]), PLACE, "RACKS_UNKNOWN"),
+    "a drain has no racks": (without_racks, ("drain", [[1]]), "drain --broker-list 1", "RACKS_UNKNOWN"),
+    "a rebalance has no racks": (without_racks, ("rebalance", []), "rebalance", "RACKS_UNKNOWN"),
+    "a generated plan has no racks": (without_racks, ("generate", []), "generate", "RACKS_UNKNOWN"),
+    "a placement misses the rule": (with_unread_rule, ("place", [[NEW]]), PLACE, "RULE_UNKNOWN"),
+    "a drain misses the rule": (with_unread_rule, ("drain", [[1]]), "drain --broker-list 1", "RULE_UNKNOWN"),
+    "a generated plan misses the rule": (with_unread_rule, ("generate", []), "generate", "RULE_UNKNOWN"),
+}
+each_harm = pytest.mark.parametrize(("snapshot", "call", "line", "code"), HARMS.values(), ids=list(HARMS))
+
+
+@pytest.fixture
+def command(tmp_path, monkeypatch, capfd):
+    monkeypatch.chdir(tmp_path)
+    return command_in(monkeypatch, capfd)
+
+
+def snake(name):
+    return re.sub("[A-Z]", lambda letter: f"_{letter[0].lower()}", name)
+
+
+def python_exports(cluster, result):
+    """Returns every way to get the replicas of a result out for Kafka."""
+    plan = getattr(result, "plan", getattr(result, "proposed", None))
+    exports = {"convert": lambda: podstripe.convert(result.to_json(), "reassignment", half=None)}
+    if hasattr(result, "proposed"):
+        exports = {}
+    for name, it in {"result": result, "pickle": pickle.loads(pickle.dumps(result)), "plan": plan}.items():
+        if it is not None:
+            exports |= {
+                f"{name} as JSON": it.to_reassignment_json,
+                f"{name} for a client": lambda it=it: it.to_client_call("kafka-python", "alter_partition_reassignments"),
+                f"{name} saved": lambda it=it: cluster.save_plan(it),
+            }
+    if plan is None:
+        exports |= {"assignment": result.to_replica_assignment, "pieces": lambda: result.write_reassignment_json(len)}
+    else:
+        exports["plan.to_json"] = plan.to_json
+    return exports
+
+
+@each_harm
+def test_python_exports_no_harmful_change(snapshot, call, line, code):
+    cluster, (method, arguments) = load(snapshot()), call
+    options = arguments.pop() if method == "generate" and (arguments := list(arguments)) else {}
+    try:
+        result = getattr(cluster, snake(method))(*arguments, **{snake(key): it for key, it in options.items()})
+    except PlacementError as error:
+        assert error.code == code
+        return
+    assert result.verdict == "findings" and (result.findings[0].code, result.findings[0].severity) == (code, "error")
+    exported = []
+    for name, export in python_exports(cluster, result).items():
+        try:
+            export()
+            exported.append(name)
+        except PlacementError as error:
+            assert error.code == "EXPORT_REFUSED" or "has no plan" in str(error), (name, error)
+    assert not exported
+
+
+@each_harm
+def test_the_command_exports_no_harmful_change(snapshot, call, line, code, command):
+    Path("now.json").write_text(snapshot())
+    formats = {"place": ["--replica-assignment"], "generate": ["--text"]}.get(line.split()[0], [])
+    for options in ["--reassignment-json", "--reassignment-json -o plan.json", "--save plan.json --json", *formats]:
+        for tuning in ("", f"--fail-on never --ignore {code}"):
+            exit_code, output, _ = command(*f"{line} --snapshot now.json {options} {tuning}".split())
+            assert exit_code in (1, 2) and not Path("plan.json").exists(), options
+            assert output == "" or "--json" in options, options
+
+
+@pytest.mark.parametrize("package", ["podstripe", "podstripe-node"])
+def test_javascript_exports_no_harmful_change(package, tmp_path):
+    (tmp_path / "node_modules").symlink_to(PACKAGES)
+    (tmp_path / "harms.json").write_text(json.dumps({name: [it[0](), *it[1]] for name, it in HARMS.items()}))
+    script = f"""
+        import {{ readFileSync }} from "node:fs";
+        import {{ load, toClientCall, toReassignmentJson, toReplicaAssignment }} from "{package}";
+        const codeOf = (run) => {{ try {{ run(); return "exported"; }} catch (error) {{ return error.code; }} }};
+        const found = {{}};
+        for (const [name, [snapshot, method, values]] of Object.entries(JSON.parse(readFileSync("harms.json")))) {{
+          const cluster = load(snapshot);
+          let result;
+          found[name] = [codeOf(() => (result = cluster[method](...values)))];
+          if (!result) continue;
+          const forms = [result, structuredClone(result), JSON.stringify(result), result.plan ?? result.proposed ?? result];
+          found[name] = [result.findings[0].code, ...forms.flatMap((it) => [
+            codeOf(() => toReassignmentJson(it)),
+            codeOf(() => toReplicaAssignment(it, result.topics ? null : "t0")),
+            codeOf(() => toClientCall(it, "kafkajs", "alterPartitionReassignments")),
+            codeOf(() => cluster.savePlan(it)),
+          ])];
+        }}
+        console.log(JSON.stringify(found));
+    """
+    (tmp_path / "harms.mjs").write_text(script)
+    done = subprocess.run(["node", "harms.mjs"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    for name, (code, *exports) in json.loads(done.stdout).items():
+        assert code == HARMS[name][3] and "exported" not in exports, (name, exports)
+
+
+def test_batches_of_a_plan_with_errors_are_not_written(command):
+    Path("now.json").write_text(Healthy(9, use=0.88).snapshot())
+    drain = "drain --broker-list 1,4 --snapshot now.json --reassignment-json -o plan.json --allow-errors"
+    assert command(*drain.split())[0] == 1 and "error" not in json.loads(Path("plan.json").read_text())["podstripeOrigin"]
+    exit_code, _, error = command(*"batches plan.json --snapshot now.json -o batches".split())
+    assert exit_code == 1 and "--allow-errors" in error and not list(Path("batches").iterdir())
+    assert command(*"batches plan.json --snapshot now.json -o batches --allow-errors --fail-on never".split())[0] == 0
+    assert list(Path("batches").iterdir())
+
+
+def test_a_plan_that_misses_its_goal_is_not_exported_even_on_request():
+    cluster = load(Healthy(3).snapshot())
+    plan = cluster.drain(3).plan
+    for use in (lambda: plan.to_reassignment_json(allow_errors=True), lambda: cluster.after(plan)):
+        with pytest.raises(PlacementError, match="has no plan"):
+            use()
+
+
+def test_no_export_drops_configs(command):
+    cluster = load(healthy())
+    placed = cluster.place([Topic("prices", 3, 3, configs={"cleanup.policy": "compact"}), Topic("plain", 3, 3)])
+    saved = cluster.save_plan(placed)
+    for export in (
+        placed.to_reassignment_json,
+        lambda **it: placed.to_replica_assignment("prices", **it),
+        lambda **it: podstripe.convert(saved, "replica-assignment", topic="prices", **it),
+        lambda **it: podstripe.convert(placed.to_json(), "reassignment", **it),
+    ):
+        with pytest.raises(PlacementError, match="cannot hold the configs of topic prices"):
+            export()
+        assert export(allow_errors=True)
+    assert placed.to_replica_assignment("plain").count(",") == 2
+    assert placed.to_client_call("kafka-python", "create_topics")["prices"]["configs"] == {"cleanup.policy": "compact"}
+    Path("now.json").write_text(healthy())
+    line = f"{PLACE} --snapshot now.json --topic-config cleanup.policy=compact --replica-assignment"
+    assert command(*line.split())[:2] == (1, "")
+
+
+def test_the_brokers_of_a_cluster_keep_its_rule_and_its_unknown_facts():
+    pods = {"canary": [1, 2, 3], "stable": list(range(4, 10))}
+    cluster = load(healthy(), pods=pods, canary=Canary("canary", 10))
+    for placed in (podstripe.place(cluster.brokers, Topic("new", 20, 3)), load(cluster.brokers).place(Topic("new", 20, 3))):
+        assert [n for n, row in enumerate(placed.topics["new"].replicas) if min(row) < 4] == [9, 19]
+    for snapshot, code in ((without_racks, "RACKS_UNKNOWN"), (with_unread_rule, "RULE_UNKNOWN")):
+        with pytest.raises(PlacementError) as caught:
+            podstripe.place(load(snapshot()).brokers, Topic("new", 20, 3))
+        assert caught.value.code == code
+    assert load(with_unread_rule(), canary=Canary("canary", 0)).place(Topic("new", 3, 3)).verdict == "fine"
+
+
+def test_an_empty_broker_is_used_once_it_is_known_to_be_new_and_left_out_once_it_is_retiring():
+    def receivers(planned):
+        assert planned.verdict == "fine"
+        return {broker for move in planned.moves for broker in move.added}
+
+    assert 1 in receivers(load(once_drained()).drain(4, new_brokers=[1]))
+    assert receivers(load(once_drained()).drain(4, to=[1])) == {1}
+    assert receivers(load(once_drained(), retiring=[1]).drain(4)) == {7}
+    added = load(healthy()).add_brokers([10], rack="b")
+    assert 10 in receivers(pickle.loads(pickle.dumps(added)).drain(4))
+    # No other broker of that rack could take the replicas.
+    replaced = Healthy(3)
+    replaced.racks[4] = replaced.racks[1]
+    assert receivers(load(replaced.snapshot()).drain(1)) == {4}
+
+
+def test_a_new_factor_lowers_only_the_topics_that_are_named():
+    cluster = Healthy(9, factor=2)
+    cluster.replicas["ledger"] = [[1, 2, 3, 4, 5]]
+    loaded = load(cluster.snapshot())
+    raised = loaded.change_replication_factor(3)
+    assert "ledger" not in {move.topic for move in raised.moves} and raised.moves
+    assert next(it for it in raised.findings if it.code == "HIGHER_FACTOR_KEPT").topics == ("ledger",)
+    for options in ({"topics": "ledger"}, {"allow_fewer_replicas": True}):
+        moves = loaded.change_replication_factor(3, **options).moves
+        assert [len(move.after) for move in moves if move.topic == "ledger"] == [3]
+
+
+def test_place_leaves_out_doubtful_brokers_while_enough_remain():
+    cluster = Healthy(12)
+    cluster.capacities[2] = int(cluster.held()[2] * GB / 0.97)
+    placed = load(cluster.snapshot(), retiring=[3], demoted=[7]).place(Topic("new", 24, 3))
+    assert placed.verdict == "fine"
+    assert {broker for row in placed.topics["new"].replicas for broker in row} == set(range(1, 13)) - {2, 3, 7}
+    rows = load(Healthy(3).snapshot(), demoted=[1]).place(Topic("new", 24, 3)).topics["new"].replicas
+    assert all(sorted(row) == [1, 2, 3] and row[0] != 1 for row in rows)
+
+
+def test_a_difference_from_a_file_is_a_warning_that_a_script_can_ignore(command):
+    Path("now.json").write_text(healthy())
+    Path("t.yaml").write_text("- name: t0\n  configs: {retention.ms: 5}\n")
+    placed = load(healthy()).place(Path("t.yaml"))
+    assert placed.verdict == "findings" and "TOPIC_DIFFERS" in placed.warnings
+    assert list(placed.warnings) == [it for it in placed.findings if it.severity != "info"]
+    line = ["place", "--snapshot", "now.json", "--topics-file", "t.yaml"]
+    assert [command(*line, *more)[0] for more in ([], ["--ignore", "TOPIC_DIFFERS"], ["--ignore", "TOPIC_DIFERS"])] == [1, 0, 2]
