@@ -52,7 +52,7 @@ export interface AddPartitionsOptions {
   brokerOrder?: "controller" | "given" | null;
   /** With "report", a topic that cannot be placed is returned as an error and placement continues. */
   errors?: "fail" | "report" | null;
-  /** Whether unknown racks are an error. */
+  /** Whether unknown racks are an error. Defaults to true. */
   requireRacks?: boolean | null;
   /** The start index of the classic algorithm, in place of a random one. */
   fixedStartIndex?: number | null;
@@ -62,7 +62,7 @@ export interface AddPartitionsOptions {
   brokerIds?: readonly number[] | string | null;
   /** The brokers that get no replica. The rules still apply. */
   excludeBrokers?: readonly number[] | string | null;
-  /** The disk use in percent above which `balance` avoids a broker, and any placement warns. Defaults to 90. */
+  /** The disk use in percent above which a broker is avoided. Defaults to 90. */
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -175,7 +175,7 @@ export interface AssignPartitionsRequest {
   topics?: readonly { name: string; partitions: number; topicId?: string | null }[] | null;
   /** All topics of a cluster, instead of `topics`. */
   current?: CurrentLike | null;
-  /** Defaults to "uniform", as in Kafka. */
+  /** Defaults to "range", as in a classic group, or to "uniform" if `members` is the table of a KIP-848 group. */
   assignor?: "uniform" | "range" | null;
   /** The canary rule. Defaults to that of a cluster given as `current`. */
   canary?: Canary | null;
@@ -429,6 +429,8 @@ export interface ConvertOptions {
   internalTopics?: boolean | null;
   /** The topic's name, if either format holds only one. */
   topic?: string | null;
+  /** Whether to export a result although it has an error, or although the format leaves out its configs. */
+  allowErrors?: boolean | null;
 }
 
 export interface CopyTimeRequest {
@@ -638,7 +640,7 @@ export interface ExplainRequest {
   brokerOrder?: "controller" | "given" | null;
   /** With "report", a topic that cannot be placed is returned as an error and placement continues. */
   errors?: "fail" | "report" | null;
-  /** Whether unknown racks are an error. */
+  /** Whether unknown racks are an error. Defaults to true. */
   requireRacks?: boolean | null;
   /** The start index of the classic algorithm, in place of a random one. */
   fixedStartIndex?: number | null;
@@ -712,7 +714,7 @@ export interface GenerateRequest {
   spread?: Spread | null;
   /** Whether brokers are taken in the controller's order, which is the default, or as given. */
   brokerOrder?: "controller" | "given" | null;
-  /** Whether unknown racks are an error. */
+  /** Whether unknown racks are an error. Defaults to true. */
   requireRacks?: boolean | null;
   /** The start index of the classic algorithm, in place of a random one. */
   fixedStartIndex?: number | null;
@@ -913,7 +915,7 @@ export interface PartitionForRequest {
   batchSize?: number | null;
   /** Defaults to "murmur2". With `preserveKeys`, a plug-in defaults to its client's hash. */
   hash?: KeyHash | null;
-  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false. */
+  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Required if it affects keys. */
   preserveKeys?: boolean | null;
   /** The keys, with null for a keyless record. */
   keys: readonly (string | Uint8Array | readonly number[] | null)[];
@@ -956,7 +958,7 @@ export interface PlaceRequest {
   brokerOrder?: "controller" | "given" | null;
   /** With "report", a topic that cannot be placed is returned as an error and placement continues. */
   errors?: "fail" | "report" | null;
-  /** Whether unknown racks are an error. */
+  /** Whether unknown racks are an error. Defaults to true. */
   requireRacks?: boolean | null;
   /** The start index of the classic algorithm, in place of a random one. */
   fixedStartIndex?: number | null;
@@ -966,7 +968,7 @@ export interface PlaceRequest {
   brokerIds?: readonly number[] | string | null;
   /** The brokers that get no replica. The rules still apply. */
   excludeBrokers?: readonly number[] | string | null;
-  /** The disk use in percent above which `balance` avoids a broker, and any placement warns. Defaults to 90. */
+  /** The disk use in percent above which a broker is avoided. Defaults to 90. */
   maxDiskPercent?: number | null;
   /** The number of partitions of a new topic that gives none, or -1. */
   defaultPartitions?: number | null;
@@ -1146,7 +1148,7 @@ export interface Producer {
   batchSize?: number | null;
   /** Defaults to "murmur2". With `preserveKeys`, a plug-in defaults to its client's hash. */
   hash?: KeyHash | null;
-  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false. */
+  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Required if it affects keys. */
   preserveKeys?: boolean | null;
 }
 
@@ -1215,7 +1217,7 @@ export interface ReassignRequest {
   maxBytes?: Wide | null;
   /** Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is returned. */
   partial?: boolean | null;
-  /** Whether unknown racks are an error. */
+  /** Whether unknown racks are an error. Defaults to true. */
   requireRacks?: boolean | null;
   /**
    * The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100
@@ -1224,6 +1226,8 @@ export interface ReassignRequest {
   maxDiskPercent?: number | null;
   /** Whether `rebalance` also copies partitions above the median size to spread their topics. */
   spreadTopics?: boolean | null;
+  /** The empty brokers that are new, and so may get replicas. Those from `addBrokers` are known to be. */
+  newBrokers?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */
@@ -1367,6 +1371,8 @@ export interface SavePlanRequest {
   plan: string | object;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
+  /** Whether to export a result although it has an error, or although the format leaves out its configs. */
+  allowErrors?: boolean | null;
 }
 
 export interface SnapshotRequest {
@@ -1557,6 +1563,7 @@ export type ListOption =
   | "groupIds"
   | "groups"
   | "include"
+  | "newBrokers"
   | "podOrder"
   | "retiring"
   | "rules"

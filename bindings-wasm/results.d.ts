@@ -28,6 +28,8 @@ export type ErrorCode =
   | "REMOTE_BEYOND_LOG_END"
   | "REASSIGNMENT_IN_PROGRESS"
   | "PARTITION_IDS_NOT_CONTIGUOUS"
+  | "EXPORT_REFUSED"
+  | "RULE_UNKNOWN"
   | "INTERNAL_ERROR"
   | "NOT_INITIALISED";
 /** Where a cluster declares its rule. */
@@ -50,108 +52,11 @@ export type WritableFormat =
   | "rpk"
   | "kafkactl";
 /** A stable code to match on. See docs/codes.md. */
-export type NoteCode =
-  | "BROKER_ERRORS"
-  | "CANCEL_FIRST"
-  | "DIRECTORIES_UNKNOWN"
-  | "DUPLICATE_REPLICAS"
-  | "EMPTY_LISTING"
-  | "FENCED_BROKERS_MISSING"
-  | "FIELDS_IGNORED"
-  | "INPUTS_CONFLICT"
-  | "LEADERS_NOT_PREFERRED"
-  | "LEADERS_UNKNOWN"
-  | "LINES_SKIPPED"
-  | "LISTING_MAY_BE_PARTIAL"
-  | "MIXED_REPLICATION_FACTORS"
-  | "NO_CANARY_MEMBER"
-  | "NO_CANARY_PARTITION"
-  | "NOTHING_LISTED"
-  | "NOT_READ"
-  | "NO_LOG"
-  | "NULL_RACK"
-  | "ONLY_CANARY_MEMBERS"
-  | "ONLY_CANARY_PARTITIONS"
-  | "ORDER_CHANGED"
-  | "OVER_LIMIT"
-  | "PARTIAL_VIEW"
-  | "PARTITIONS_MISSING"
-  | "PARTITIONS_OFFLINE"
-  | "PARTITION_ERRORS"
-  | "PLAN_NOT_JSON"
-  | "RACKS_UNKNOWN"
-  | "REASSIGNMENT_IN_FLIGHT"
-  | "RENAMED_LOGS_NOT_SHOWN"
-  | "ROLLBACK_REJECTED"
-  | "SOURCE_BROKER_DOWN"
-  | "RULE_IGNORED"
-  | "SEVERAL_OUTPUTS"
-  | "SIMILAR_LABELS"
-  | "SUBSCRIPTIONS_UNKNOWN"
-  | "THROTTLE_OVERRUN"
-  | "TOPIC_ERRORS"
-  | "TOPIC_ID_UNKNOWN"
-  | "TOPIC_RECREATED"
-  | "TOPICS_MISSING"
-  | "UNKNOWN_BROKERS"
-  | "TOPIC_EXISTS"
-  | "RULE_REPLACED"
-  | "RULES_DIFFER"
-  | "RULE_UNKNOWN"
-  | "CONFIGS_UNKNOWN"
-  | "TOPICS_FILTERED"
-  | "CHANGE_REJECTED"
-  | "DEFAULT_USED"
-  | "REPLICA_LACKS_DATA"
-  | "DEMOTED_BROKER"
-  | "WRITES_MEASURED";
-/** A Kafka placement algorithm. */
-export type Algorithm = "striped" | "classic" | "balanced";
-/** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
-export type Spread = "controller" | "grouped";
-/** A stable code to match on. See docs/codes.md. */
-export type WarningCode =
-  | "RACKS_UNKNOWN"
-  | "RACKS_INCOMPLETE"
-  | "UNUSABLE_BROKERS"
-  | "PODLESS_BROKERS"
-  | "RULE_IGNORED"
-  | "VACUOUS_ISOLATION"
-  | "NO_ISOLATED_PARTITION"
-  | "EMPTY_TOPIC"
-  | "UNEVEN_RACKS"
-  | "UNAVAILABLE_BROKERS_LISTED"
-  | "REASSIGNMENT_IN_FLIGHT"
-  | "REPLICATION_FACTOR_CHANGE"
-  | "CANNOT_FINISH"
-  | "OBSERVERS_LOST"
-  | "TOPIC_MARKED_FOR_DELETION"
-  | "PODS_WITHOUT_RULE"
-  | "RULE_UNKNOWN"
-  | "CREATION_REJECTED"
-  | "CANNOT_TAKE_WRITES"
-  | "REQUEST_TOO_LARGE"
-  | "DISK_FULL"
-  | "DISK_NEARLY_FULL"
-  | "RACKS_NARROW"
-  | "KEYS_MOVE"
-  | "TOPIC_DIFFERS"
-  | "TOPIC_MISSING"
-  | "PROTECTED_TOPIC"
-  | "PARTIAL_VIEW"
-  | "SIZES_UNKNOWN"
-  | "SHARED_TOPIC_ISOLATED"
-  | "PLACEMENT_CONSTRAINT"
-  | "POD_RACKS_NARROW"
-  | "SINGLE_REPLICA"
-  | "SUSPECT_BROKER"
-  | "RULE_CONFLICT"
-  | "RACK_RETIRING"
-  | "ISOLATION_BROKEN";
-/** A stable code to match on. See docs/codes.md. */
 export type FindingCode =
   | "ALREADY_UNDER_MIN_ISR"
+  | "ASSIGNMENTS_DIFFER"
   | "BROKER_CORDONED"
+  | "BROKER_ERRORS"
   | "BROKER_FENCED"
   | "BROKER_NOT_CORDONED"
   | "BROKER_NOT_REGISTERED"
@@ -159,11 +64,15 @@ export type FindingCode =
   | "CANARY_NOT_DEPLOYED"
   | "CANARY_OUTSIDE_POD"
   | "CANCEL_FIRST"
+  | "CANNOT_FINISH"
   | "CANNOT_TAKE_WRITES"
+  | "CHANGE_REJECTED"
+  | "CONFIGS_UNKNOWN"
   | "CONFLICTING_POD_RULES"
   | "COORDINATORS_OUTSIDE_POD"
   | "CORDON_ADDS_MOVES"
   | "CREATION_REJECTED"
+  | "DEFAULT_USED"
   | "DEMOTED_BROKER"
   | "DIRECTORIES_IGNORED"
   | "DIRECTORIES_UNKNOWN"
@@ -180,27 +89,39 @@ export type FindingCode =
   | "DRAINED_BROKER"
   | "DRAIN_INCOMPLETE"
   | "DUPLICATE_REPLICA"
+  | "DUPLICATE_REPLICAS"
   | "EMPTY_BROKER_FILLED"
+  | "EMPTY_LISTING"
+  | "EMPTY_TOPIC"
   | "EXPOSURE_BELOW_INTENDED"
   | "EXPOSURE_CAN_GROW"
   | "EXPOSURE_TOO_HIGH"
+  | "FENCED_BROKERS_MISSING"
   | "FENCED_BROKERS_NEEDED"
+  | "FIELDS_IGNORED"
   | "FRAGILE"
   | "GOAL_NOT_RECORDED"
   | "HAND_BACK_UNAVAILABLE"
+  | "HIGHER_FACTOR_KEPT"
   | "HOT_LEADER"
+  | "INPUTS_CONFLICT"
   | "INTERNAL_TOPICS"
   | "INTERNAL_TOPICS_ISOLATED"
   | "ISOLATION_BROKEN"
   | "ISOLATION_PENDING"
   | "ISR_UNKNOWN"
   | "KEPT_REPLICA_UNAVAILABLE"
+  | "KEYS_MOVE"
+  | "LARGE_PARTITION"
   | "LEADERS_NOT_PREFERRED"
+  | "LEADERS_UNKNOWN"
   | "LEADER_SKEW"
   | "LEASE_UNAVAILABLE"
   | "LEAVES_POD"
   | "LIMIT_REACHED"
   | "LIMIT_TOO_LOW"
+  | "LINES_SKIPPED"
+  | "LISTING_MAY_BE_PARTIAL"
   | "LITTLE_BENEFIT"
   | "LOG_DIRECTORY_FAILED"
   | "MARKED_FOR_DELETION"
@@ -212,20 +133,34 @@ export type FindingCode =
   | "MOVE_FAILED"
   | "MOVE_UNSAFE"
   | "NOTHING_LEFT_IN_SYNC"
+  | "NOTHING_LISTED"
   | "NOTHING_TO_COPY_FROM"
   | "NOT_ALL_IN_SYNC"
+  | "NOT_KAFKA"
+  | "NOT_READ"
+  | "NO_CANARY_MEMBER"
+  | "NO_CANARY_PARTITION"
   | "NO_ISOLATED_PARTITION"
+  | "NO_LOG"
   | "NO_OP"
   | "NO_OTHER_LEADER"
   | "NO_SPARE_BROKER"
   | "NO_SPARE_RACK"
   | "NO_WORKING_POD"
+  | "NULL_RACK"
   | "OBSERVERS"
   | "OBSERVERS_LOST"
   | "OFFLINE_BROKER"
   | "OFFLINE_PARTITION"
+  | "ONLY_CANARY_MEMBERS"
+  | "ONLY_CANARY_PARTITIONS"
+  | "ORDER_CHANGED"
   | "ORDINARY_INSIDE_POD"
+  | "OVER_LIMIT"
   | "PARTIAL_VIEW"
+  | "PARTITIONS_MISSING"
+  | "PARTITIONS_OFFLINE"
+  | "PARTITION_ERRORS"
   | "PLACEMENT_CONSTRAINT"
   | "PLAN_CHANGES_NOTHING"
   | "PLAN_NOT_JSON"
@@ -233,6 +168,7 @@ export type FindingCode =
   | "PLAN_WITHHELD"
   | "PODLESS_BROKER"
   | "PODLESS_BROKERS"
+  | "PODS_WITHOUT_RULE"
   | "POD_ALL_FENCED"
   | "POD_DEPENDENCY"
   | "POD_IDLE"
@@ -244,6 +180,7 @@ export type FindingCode =
   | "PROTECTED_TOPIC"
   | "QUORUM_AT_RISK"
   | "QUORUM_IN_POD"
+  | "QUORUM_LOST"
   | "QUORUM_UNKNOWN"
   | "RACKS_INCOMPLETE"
   | "RACKS_NARROW"
@@ -254,6 +191,7 @@ export type FindingCode =
   | "REASSIGNMENT_IN_FLIGHT"
   | "REASSIGNMENT_STUCK"
   | "REDUNDANCY_REDUCED"
+  | "RENAMED_LOGS_NOT_SHOWN"
   | "REPLICAS_LAGGING"
   | "REPLICATION_FACTOR"
   | "REPLICATION_FACTOR_CHANGE"
@@ -263,36 +201,61 @@ export type FindingCode =
   | "RESTART_BLOCKED"
   | "RESTART_NEEDS_DOWNTIME"
   | "RETENTION_SHORTER"
+  | "ROLLBACK_REJECTED"
+  | "RULES_DIFFER"
   | "RULE_CONFLICT"
   | "RULE_IGNORED"
+  | "RULE_REPLACED"
   | "RULE_UNKNOWN"
   | "RUN_UNFINISHED"
+  | "SEVERAL_OUTPUTS"
   | "SHARED_TOPIC_ISOLATED"
   | "SHORTER_PLAN"
   | "SIMILAR_LABELS"
   | "SINGLE_REPLICA"
   | "SIZES_UNKNOWN"
+  | "SOURCE_BROKER_DOWN"
+  | "STRAY_LOGS"
+  | "SUBSCRIPTIONS_UNKNOWN"
   | "SUSPECT_BROKER"
   | "THROTTLE_LEFT_BEHIND"
+  | "THROTTLE_OVERRUN"
   | "THROTTLE_RAISED"
   | "THROTTLE_TOO_LOW"
   | "TIERED_FOLLOWERS"
   | "TOO_FEW_BROKERS"
+  | "TOPICS_FILTERED"
+  | "TOPICS_MISSING"
+  | "TOPIC_DIFFERS"
+  | "TOPIC_ERRORS"
+  | "TOPIC_EXISTS"
+  | "TOPIC_ID_UNKNOWN"
   | "TOPIC_MARKED_FOR_DELETION"
+  | "TOPIC_MISSING"
+  | "TOPIC_RECREATED"
   | "UNAVAILABLE_BROKER"
+  | "UNAVAILABLE_BROKERS_LISTED"
   | "UNAVAILABLE_BROKER_KEPT"
   | "UNDERUSED_BROKER"
   | "UNDER_MIN_ISR"
   | "UNDER_REPLICATED"
+  | "UNEVEN_RACKS"
   | "UNKNOWN_BROKER"
+  | "UNKNOWN_BROKERS"
   | "UNKNOWN_CHANGE"
   | "UNKNOWN_EXEMPTION"
   | "UNKNOWN_PARTITION"
   | "UNKNOWN_POD"
   | "UNREPLICATED_TOPIC"
+  | "UNUSABLE_BROKERS"
   | "VACUOUS_ISOLATION"
+  | "WRITES_MEASURED"
   | "WRITE_RATE_UNKNOWN"
   | "WRONG_CLUSTER";
+/** A Kafka placement algorithm. */
+export type Algorithm = "striped" | "classic" | "balanced";
+/** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
+export type Spread = "controller" | "grouped";
 /** A format that `parse` reads. */
 export type ReadableFormat =
   | "snapshot"
@@ -392,7 +355,7 @@ export interface Results {
     /** The plan that restores the assignment from before the plan, including log directories if known. */
     plan: Plan;
     /** Notes about the result. */
-    notes: Note[];
+    notes: Finding[];
     /** The rollback in words. */
     overview: Overview;
   };
@@ -405,7 +368,7 @@ export interface Results {
       partition: number;
     }[];
     /** Notes about the result. */
-    notes: Note[];
+    notes: Finding[];
     /** The election in words. */
     overview: Overview;
   };
@@ -462,7 +425,7 @@ export interface PartitionMetadata {
 }
 /** The state of a cluster as one document. A part that was not read is absent. */
 export interface Snapshot {
-  /** The format version: 6 if the cluster records an unfinished deployment, 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
+  /** The format version: 6 if `settings` has `newBrokers` or an unfinished deployment, 5 if the snapshot has `writeRates`, 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
   podstripeSnapshot: 1;
   /** The cluster id. */
   clusterId?: string;
@@ -531,6 +494,8 @@ export interface Settings {
   retiring?: number[];
   /** The brokers that lead only if no other replica can, besides those in `published`. */
   demoted?: number[];
+  /** The brokers that `addBrokers` has added, so that planners use them without asking. */
+  newBrokers?: number[];
 }
 /** An isolation rule, in the form that `rules` accepts. */
 export interface IsolationRule {
@@ -737,7 +702,7 @@ export interface ClusterSummary {
   /** The pods that have an isolation rule. */
   isolatedPods: string[];
   /** Notes about the inputs. */
-  notes: Note[];
+  notes: Finding[];
   /** The rules and settings, or `null` if all have their defaults. */
   settings?: Settings;
   /** How the pods or rules in use differ from the published ones, or `null` if they agree or none are known. */
@@ -745,12 +710,26 @@ export interface ClusterSummary {
   /** The brokers that get replicas or leadership only if no other will do, sorted by id. */
   doubtful?: DoubtfulBroker[];
 }
-/** A note about an input, such as skipped lines or missing information. */
-export interface Note {
-  /** The code to match on. */
-  code: NoteCode;
-  /** A human-readable message. */
+/** A problem or observation reported by a check. */
+export interface Finding {
+  /** The machine-readable code. */
+  code: FindingCode;
+  /** The severity. */
+  severity: "info" | "warning" | "error";
+  /** A human-readable description. */
   message: string;
+  /** The affected topic, or `null` if the finding is not specific to one. */
+  topic?: string;
+  /** The affected partition, or `null` if the finding is not specific to one. */
+  partition?: number;
+  /** The affected brokers. */
+  brokers?: number[];
+  /** The code of the finding's cause, or `null` if the result has no causes. */
+  cause?: FindingCode;
+  /** The affected pod, if a placer names one. */
+  pod?: string;
+  /** The affected topics, if a placer reports them together. */
+  topics?: string[];
 }
 /** A broker that gets replicas or leadership only if no other will do. */
 export interface DoubtfulBroker {
@@ -831,10 +810,10 @@ export interface Placement {
   topics: (PlacedTopic | FailedTopic)[];
   /** The load that this placement puts on each broker, sorted by broker. */
   load: BrokerLoad[];
-  /** Warnings to review before using the result. */
-  warnings: PlacementWarning[];
+  /** The errors and warnings among the findings. Without `findings`, only those that the placer reports. */
+  warnings: Finding[];
   /** Notes about the input. Omitted if there are none. */
-  notes?: Note[];
+  notes?: Finding[];
   /** With `balance`, the load of the whole cluster before and after. */
   balance?: PlacementBalance;
   /** With a topics file, its topics that the cluster already has. */
@@ -847,7 +826,7 @@ export interface Placement {
   maxDiskPercent?: number;
   /** `"fine"` if no finding is an error or a warning. `placeFlat` and `podstripe/place` do not run the check, and the JSON of a request with only brokers and rules leaves it out. */
   verdict?: "fine" | "findings";
-  /** The findings that `validate` reports for the placement. */
+  /** What the placer reports, and what `validate` reports for the placement. */
   findings?: Finding[];
   /** The checks that were skipped for lack of input. */
   notChecked?: NotChecked[];
@@ -982,19 +961,6 @@ export interface BrokerLoad {
   /** Number of replicas on the broker, including leaders. */
   replicas: number;
 }
-/** A warning about a placement. */
-export interface PlacementWarning {
-  /** The machine-readable code. */
-  code: WarningCode;
-  /** A human-readable description. */
-  message: string;
-  /** The affected pod, or `null` if the warning is not specific to one. */
-  pod?: string;
-  /** The affected topics. */
-  topics?: string[];
-  /** The affected brokers. */
-  brokers?: number[];
-}
 /** The load of the whole cluster before and after a balanced placement, which is not the one that Kafka would choose. */
 export interface PlacementBalance {
   /** The replicas and preferred leaders of each broker before the placement, sorted by id. */
@@ -1048,23 +1014,6 @@ export interface TopicDifference {
   current: string;
   /** The value in the file. */
   desired: string;
-}
-/** A problem or observation reported by a check. */
-export interface Finding {
-  /** The machine-readable code. */
-  code: FindingCode;
-  /** The severity. */
-  severity: "info" | "warning" | "error";
-  /** A human-readable description. */
-  message: string;
-  /** The affected topic, or `null` if the finding is not specific to one. */
-  topic?: string;
-  /** The affected partition, or `null` if the finding is not specific to one. */
-  partition?: number;
-  /** The affected brokers. */
-  brokers?: number[];
-  /** The code of the finding's cause, or `null` if the result has no causes. */
-  cause?: FindingCode;
 }
 /** A check that was skipped because of missing input. */
 export interface NotChecked {
@@ -1130,7 +1079,7 @@ export interface BrokersText {
   /** The brokers, in input order. */
   brokers: Broker[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The rules and settings of a snapshot or of `server.properties`. They apply where this result is given as brokers. */
   settings?: Settings;
 }
@@ -1141,7 +1090,7 @@ export interface Metadata {
   /** The topics, in input order, each with its partitions' leaders, replicas and ISR. */
   topics: { name: string; partitions: PartitionMetadata[] }[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
 }
 /** The parsed content of an input. Only the fields that its format provides are set. */
 export interface Document {
@@ -1199,7 +1148,7 @@ export interface Document {
     newReplicas: number[];
   }[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The capacities of the log directories. */
   disks?: DiskCapacity[];
   /** The rules and settings in a snapshot or in `server.properties`. */
@@ -1305,7 +1254,7 @@ export interface Merged {
   /** The number of topics whose `min.insync.replicas` is unknown. */
   topicsWithoutMinIsr: number;
   /** Notes about the inputs together, such as about one that contradicts an earlier one. */
-  notes: Note[];
+  notes: Finding[];
 }
 /** A summary of one input of `merge`. */
 export interface MergedInput {
@@ -1320,7 +1269,7 @@ export interface MergedInput {
   /** The number of replica sizes, or `null` if the format has none. */
   sizes: number | null;
   /** Notes from parsing the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The reason why the input was rejected. The other inputs are still merged. */
   error: ErrorDetails | null;
 }
@@ -1336,11 +1285,11 @@ export interface Generated {
   current: Plan;
   /** The proposed assignment. */
   proposed: Plan;
-  /** Warnings to review before using the result. */
-  warnings: PlacementWarning[];
+  /** The errors and warnings among the findings. */
+  warnings: Finding[];
   /** Notes about the input. */
-  notes: Note[];
-  /** The findings that `validate` reports for the proposed plan. */
+  notes: Finding[];
+  /** What the placer reports, and what `validate` reports for the proposed plan. */
   findings: Finding[];
   /** The root causes of the findings, most harmful first. */
   causes: Cause[];
@@ -1348,6 +1297,8 @@ export interface Generated {
   notChecked: NotChecked[];
   /** The plan in words. */
   overview: Overview;
+  /** `"fine"` if no finding is an error or a warning. */
+  verdict: "fine" | "findings";
 }
 /** A common cause of findings. */
 export interface Cause {
@@ -1417,7 +1368,7 @@ export interface Reassigned {
     partitions: number;
   }[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The root causes of the findings that `validate` also reports, most harmful first. */
   causes: Cause[];
   /** The checks that were skipped for lack of input. */
@@ -1567,7 +1518,7 @@ export interface Batches {
   /** The checks that were skipped. */
   notChecked: NotChecked[];
   /** Notes about the inputs. */
-  notes: Note[];
+  notes: Finding[];
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
   /** The batches in words: their number, size and time. */
@@ -1585,12 +1536,14 @@ export interface Diff {
   partitions: PartitionChange[];
   /** The load on each broker before and after, sorted by id. */
   brokers: BrokerChange[];
-  /** Problems that prevent reaching the second assignment. Empty unless brokers are given. */
+  /** That the assignments differ, the doubts about the input, and with brokers, what prevents reaching the second one. */
   findings: Finding[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The differences in words. */
   overview: Overview;
+  /** `"fine"` if no finding is an error or a warning, and so if the assignments are the same. */
+  verdict: "fine" | "findings";
 }
 /** A partition that differs. */
 export interface PartitionChange {
@@ -1626,7 +1579,7 @@ export interface Validation {
   /** The checks that were skipped. */
   notChecked: NotChecked[];
   /** Notes about the inputs. */
-  notes: Note[];
+  notes: Finding[];
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
   /** The load on each broker that has replicas, before and after the plan. Empty without the current assignment. */
@@ -1703,7 +1656,7 @@ export interface Audit {
   /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The health check in words: availability, disks, leaders, failures and isolation. */
   overview: Overview;
   /** The fullest log directory among those of known capacity, or `null` if there is none. */
@@ -1886,7 +1839,7 @@ export interface Preflight {
   /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The data that each pod holds under the rules. Empty without rules, current topics or replica sizes. */
   disks: PodDisk[];
   /** The check in words: whether topics can be created, and their exposure and load under the rules. */
@@ -1947,7 +1900,7 @@ export interface Comparison {
   /** The choices, in the order given. */
   choices: ComparedChoice[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The first choices in words. */
   overview: Overview;
 }
@@ -2032,7 +1985,7 @@ export interface Recommendation {
   /** The checks that were skipped for lack of input. */
   notChecked: NotChecked[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The pod and rule that the cluster has, or `null` if it has none. They are also the first choice if they work and meet the request's constraints. Otherwise their findings say why they do not work. */
   current: RecommendedChoice | null;
   /** The overview of the leader canary if that is preferred, or else of the first choice or of why there is none. */
@@ -2258,7 +2211,7 @@ export interface Rollout {
   /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The overall result: fine if there are no warnings or errors. */
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
@@ -2287,7 +2240,7 @@ export interface RestartCheck {
   /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The answer in words. */
   overview: Overview;
 }
@@ -2337,7 +2290,7 @@ export interface BlastRadius {
     pod: string | null;
   }[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** What the selected brokers affect through coordinators and the quorum, or `null` if none were selected. */
   indirect: IndirectReach | null;
   /** The bytes per second written to the partitions on the selected brokers, as a share of all writes. Needs write rates. */
@@ -2508,12 +2461,16 @@ export interface Explanation {
         error: ErrorDetails;
       }
   )[];
-  /** Warnings to review before using the placement. */
-  warnings: PlacementWarning[];
+  /** The errors and warnings among the findings. */
+  warnings: Finding[];
   /** Notes about the cluster. */
-  notes?: Note[];
+  notes?: Finding[];
   /** What was placed and what failed, in words. */
   overview: Overview;
+  /** `"fine"` if no finding is an error or a warning. */
+  verdict: "fine" | "findings";
+  /** What the placer reports, and the doubts about the input. */
+  findings: Finding[];
 }
 /** A topic and the reasons for its placement. */
 export interface ExplainedTopic {
@@ -2820,7 +2777,7 @@ export interface Impact {
   /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The root causes of the findings that `validate` also reports, most harmful first. */
   causes: Cause[];
   /** The data and disk use of each broker that reported its log directories. */
@@ -2936,9 +2893,13 @@ export interface Strays {
   /** `strayBytesByBroker` as a number, or `null` beyond 2^53 - 1. */
   strayBytesByBrokerNumber: Record<string, SafeInteger>;
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The result in words. */
   overview: Overview;
+  /** `"fine"` if no finding is an error or a warning. */
+  verdict: "fine" | "findings";
+  /** That there are stray logs, including those that a broker has renamed, and the doubts about the input. */
+  findings: Finding[];
 }
 /** A log on a broker's disk. */
 export interface FoundLog {
@@ -2989,7 +2950,7 @@ export interface TopicHashes {
     missingTopics: string[];
   }[];
   /** Notes about the input. */
-  notes: Note[];
+  notes: Finding[];
   /** The number of known hashes, in words. */
   overview: Overview;
 }
@@ -3017,7 +2978,7 @@ export interface KeyPartitions {
   /** The partition of each record without the canary rule, or `null` for a record without a key. */
   withoutRule: (number | null)[];
   /** Notes on whether canary traffic and other traffic share partitions. */
-  notes: Note[];
+  notes: Finding[];
   /** The share of all keys that change partition when a producer with the same hash adopts the partitioner. */
   moved: Share;
 }
@@ -3035,7 +2996,7 @@ export interface Assigned {
     consumers: ClientReach;
   };
   /** Notes about the result. */
-  notes: Note[];
+  notes: Finding[];
 }
 /** A member and its partitions. */
 export interface AssignedMember {
@@ -3070,7 +3031,7 @@ export interface KeyGrowth {
   /** The effect on non-canary traffic. */
   other: SetGrowth;
   /** Notes about partition counts at which the rule does not split the topic. */
-  notes: Note[];
+  notes: Finding[];
 }
 /** The effect of adding partitions on the keys of one kind of traffic. */
 export interface SetGrowth {

@@ -50,6 +50,7 @@ from ._errors import (
     DuplicateTopicError as DuplicateTopicError,
     DuplicateTopicIdError as DuplicateTopicIdError,
     EmptyMetadataError as EmptyMetadataError,
+    ExportRefusedError as ExportRefusedError,
     InternalError as InternalError,
     InvalidConfigError as InvalidConfigError,
     InvalidPartitionsError as InvalidPartitionsError,
@@ -68,6 +69,7 @@ from ._errors import (
     RacksUnknownError as RacksUnknownError,
     ReassignmentInProgressError as ReassignmentInProgressError,
     RemoteBeyondLogEndError as RemoteBeyondLogEndError,
+    RuleUnknownError as RuleUnknownError,
     UnexpectedFormatError as UnexpectedFormatError,
     UnknownTopicOrPartitionError as UnknownTopicOrPartitionError,
 )
@@ -142,7 +144,6 @@ from ._results.common import (
     LeaderCanary as LeaderCanary,
     LostReplica as LostReplica,
     NotChecked as NotChecked,
-    Note as Note,
     Overview as Overview,
     OverviewFigure as OverviewFigure,
     OverviewLine as OverviewLine,
@@ -151,7 +152,6 @@ from ._results.common import (
     PartitionState as PartitionState,
     PartitionToInspect as PartitionToInspect,
     PlacementBalance as PlacementBalance,
-    PlacementWarning as PlacementWarning,
     Plan as Plan,
     PlanPartition as PlanPartition,
     PodDisk as PodDisk,
@@ -313,4 +313,3 @@ __version__: str
 # Deprecated names.
 PartitionMetadata = PartitionState
 TopicMetadata = TopicState
-Warning = PlacementWarning

@@ -194,14 +194,13 @@ def place(
             together.
         broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
         errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
         balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support
             it.
         broker_ids: The only brokers that may get replicas. The rules still apply.
         exclude_brokers: The brokers that get no replica. The rules still apply.
-        max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
-            Defaults to 90.
+        max_disk_percent: The disk use in percent above which a broker is avoided. Defaults to 90.
         default_partitions: The number of partitions of a new topic that gives none, or -1.
         default_replication_factor: The replication factor of a new topic that gives none, or -1.
         allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
@@ -277,7 +276,7 @@ def generate(
         spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
             together.
         broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
@@ -312,6 +311,7 @@ def generate_text(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    allow_errors: bool | None = None,
     broker_list: IdsLike | None = None,
     **unlisted: Never,
 ) -> str:
@@ -335,12 +335,14 @@ def generate_text(
         spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
             together.
         broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        allow_errors: Whether to export a result although it has an error, or although the format leaves out its
+            configs.
         broker_list: Deprecated: use `broker_ids`.
     """
     result: str = call("generateText", locals())
@@ -364,6 +366,7 @@ def isolate(
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
     spread_topics: bool | None = None,
+    new_brokers: IdsLike | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -394,10 +397,11 @@ def isolate(
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+        new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -434,6 +438,7 @@ def drain(
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
     spread_topics: bool | None = None,
+    new_brokers: IdsLike | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -465,10 +470,11 @@ def drain(
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+        new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -506,6 +512,7 @@ def fill(
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
     spread_topics: bool | None = None,
+    new_brokers: IdsLike | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -537,10 +544,11 @@ def fill(
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+        new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -575,6 +583,7 @@ def fix(
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
     spread_topics: bool | None = None,
+    new_brokers: IdsLike | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -602,10 +611,11 @@ def fix(
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+        new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -626,6 +636,7 @@ def change_replication_factor(
     current: CurrentLike,
     replication_factor: int,
     *,
+    allow_fewer_replicas: bool | None = None,
     kafka_version: str | None = None,
     min_insync_replicas: int | None = None,
     log_dirs: LogDirsLike | None = None,
@@ -639,6 +650,7 @@ def change_replication_factor(
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
     spread_topics: bool | None = None,
+    new_brokers: IdsLike | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -653,6 +665,7 @@ def change_replication_factor(
             or kcat's metadata.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         replication_factor: The number of replicas per partition.
+        allow_fewer_replicas: Whether to lower the replication factor of topics that are not named in `topics`.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
@@ -667,10 +680,11 @@ def change_replication_factor(
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+        new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -757,6 +771,7 @@ def rebalance(
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
     spread_topics: bool | None = None,
+    new_brokers: IdsLike | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -786,10 +801,11 @@ def rebalance(
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+        new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1376,7 +1392,7 @@ def explain(
             together.
         broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
         errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
-        require_racks: Whether unknown racks are an error.
+        require_racks: Whether unknown racks are an error. Defaults to true.
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
         balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support
             it.
@@ -1515,7 +1531,7 @@ def topic_hashes(brokers: BrokersLike, current: CurrentLike, *, groups: GroupsLi
     return result
 
 
-def save_plan(current: CurrentLike | None, plan: PlanLike) -> str:
+def save_plan(current: CurrentLike | None, plan: PlanLike, *, allow_errors: bool | None = None) -> str:
     """Return a plan with its starting state, goal and throttle as JSON, for `apply`.
 
     A snapshot also supplies the cluster's id. A result of `place` becomes a plan that creates its partitions.
@@ -1523,6 +1539,8 @@ def save_plan(current: CurrentLike | None, plan: PlanLike) -> str:
     Args:
         plan: A plan, the result of a planner, or a result of `place`, which needs no current topics.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
+        allow_errors: Whether to export a result although it has an error, or although the format leaves out its
+            configs.
 
     >>> rows = [{"topic": "t", "partition": 0, "replicas": [3, 2]}]
     >>> save_plan([{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}], {"partitions": rows})

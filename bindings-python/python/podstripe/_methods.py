@@ -102,14 +102,13 @@ class Methods(Loaded):
                 together.
             broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
             errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
             balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not
                 support it.
             broker_ids: The only brokers that may get replicas. The rules still apply.
             exclude_brokers: The brokers that get no replica. The rules still apply.
-            max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
-                Defaults to 90.
+            max_disk_percent: The disk use in percent above which a broker is avoided. Defaults to 90.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -176,14 +175,13 @@ class Methods(Loaded):
                 together.
             broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
             errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
             balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not
                 support it.
             broker_ids: The only brokers that may get replicas. The rules still apply.
             exclude_brokers: The brokers that get no replica. The rules still apply.
-            max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
-                Defaults to 90.
+            max_disk_percent: The disk use in percent above which a broker is avoided. Defaults to 90.
             default_partitions: The number of partitions of a new topic that gives none, or -1.
             default_replication_factor: The replication factor of a new topic that gives none, or -1.
             allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
@@ -238,7 +236,7 @@ class Methods(Loaded):
             spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
                 together.
             broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
@@ -265,6 +263,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
+        allow_errors: bool | None = None,
     ) -> str:
         """Return the result of `generate` exactly as Kafka's tool prints it.
 
@@ -281,12 +280,14 @@ class Methods(Loaded):
             spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
                 together.
             broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            allow_errors: Whether to export a result although it has an error, or although the format leaves out its
+                configs.
         """
         result: str = call("generateText", locals())
         return result
@@ -306,6 +307,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
+        new_brokers: IdsLike | int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
@@ -330,10 +332,12 @@ class Methods(Loaded):
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+            new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
+                be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -364,6 +368,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
+        new_brokers: IdsLike | int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
@@ -389,10 +394,12 @@ class Methods(Loaded):
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+            new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
+                be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -425,6 +432,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
+        new_brokers: IdsLike | int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
@@ -450,10 +458,12 @@ class Methods(Loaded):
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+            new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
+                be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -481,6 +491,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
+        new_brokers: IdsLike | int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
@@ -502,10 +513,12 @@ class Methods(Loaded):
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+            new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
+                be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -522,6 +535,7 @@ class Methods(Loaded):
         self,
         replication_factor: int,
         *,
+        allow_fewer_replicas: bool | None = None,
         kafka_version: str | None = None,
         min_insync_replicas: int | None = None,
         topics: Sequence[str] | None = None,
@@ -534,6 +548,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
+        new_brokers: IdsLike | int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
@@ -544,6 +559,7 @@ class Methods(Loaded):
 
         Args:
             replication_factor: The number of replicas per partition.
+            allow_fewer_replicas: Whether to lower the replication factor of topics that are not named in `topics`.
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
@@ -556,10 +572,12 @@ class Methods(Loaded):
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+            new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
+                be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -625,6 +643,7 @@ class Methods(Loaded):
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
         spread_topics: bool | None = None,
+        new_brokers: IdsLike | int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
@@ -648,10 +667,12 @@ class Methods(Loaded):
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
+            new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
+                be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -1079,7 +1100,7 @@ class Methods(Loaded):
                 together.
             broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
             errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
-            require_racks: Whether unknown racks are an error.
+            require_racks: Whether unknown racks are an error. Defaults to true.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
             balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not
                 support it.
@@ -1171,13 +1192,15 @@ class Methods(Loaded):
         result: TopicHashes = call("topicHashes", locals())
         return result
 
-    def save_plan(self, plan: PlanLike) -> str:
+    def save_plan(self, plan: PlanLike, *, allow_errors: bool | None = None) -> str:
         """Return a plan with its starting state, goal and throttle as JSON, for `apply`.
 
         A snapshot also supplies the cluster's id. A result of `place` becomes a plan that creates its partitions.
 
         Args:
             plan: A plan, the result of a planner, or a result of `place`, which needs no current topics.
+            allow_errors: Whether to export a result although it has an error, or although the format leaves out its
+                configs.
         """
         result: str = call("savePlan", locals())
         return result

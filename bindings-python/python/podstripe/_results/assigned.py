@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Share,
 )
 
@@ -24,7 +24,7 @@ class Assigned(Answer):
     """Share of currently assigned partitions that move to another member."""
     radius: ClientRadius
     """The blast radius of a faulty canary client build, for producers and consumers."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the result."""
 
 

@@ -14,7 +14,6 @@ from .common import (
     DoubtfulBroker,
     Finding,
     NotChecked,
-    Note,
     Overview,
     Share,
 )
@@ -50,7 +49,7 @@ class Audit(Answer):
     """The load on each broker in the cluster or the assignment, sorted by id."""
     not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The health check in words: availability, disks, leaders, failures and isolation."""

@@ -12,7 +12,6 @@ from .common import (
     Cause,
     Finding,
     NotChecked,
-    Note,
     Overview,
     Plan,
 )
@@ -39,7 +38,7 @@ class Batches(Answer):
     """The batches, in execution order."""
     not_checked: Rows[NotChecked] = NO_ROWS
     """The checks that were skipped."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the inputs."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""

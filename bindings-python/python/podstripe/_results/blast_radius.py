@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Overview,
     Share,
     WhatIf,
@@ -42,7 +42,7 @@ class BlastRadius(Answer):
     """The health of every partition with and without the selected brokers. Empty unless requested."""
     groups: Rows[GroupCoordinator] = NO_ROWS
     """The coordinator of each requested group."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     indirect: IndirectReach | None = NOT_SET
     """What the selected brokers affect through coordinators and the quorum, or `None` if none were selected."""

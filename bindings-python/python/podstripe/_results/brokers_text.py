@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Broker
 from .common import (
-    Note,
+    Finding,
     Settings,
 )
 
@@ -20,7 +20,7 @@ class BrokersText(Answer):
 
     brokers: Rows[Broker]
     """The brokers, in input order."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     settings: Settings | None = None
     """The rules and settings of a snapshot or of `server.properties`. They apply where this result is given as

@@ -8,7 +8,7 @@ from .._pickles import with_added_fields
 from .._types import Broker
 from .common import (
     DoubtfulBroker,
-    Note,
+    Finding,
     Settings,
 )
 
@@ -33,7 +33,7 @@ class ClusterSummary(Answer):
     """The number of log directories whose capacity is known."""
     isolated_pods: tuple[str, ...]
     """The pods that have an isolation rule."""
-    notes: Rows[Note]
+    notes: Rows[Finding]
     """Notes about the inputs."""
     settings: Settings | None = None
     """The rules and settings, or `None` if all have their defaults."""

@@ -6,19 +6,17 @@ from dataclasses import dataclass, field
 from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall, _Text
-from .._pickles import with_added_fields
+from .._pickles import former_class, with_added_fields
 from .._types import UNKNOWN, Rule, Unknown
 from .enums import (
     ActionKind,
     Direction,
     FindingCode,
-    NoteCode,
     ProbeReason,
     ProbeStatus,
     RemedyCall,
     RuleSource,
     Severity,
-    WarningCode,
 )
 
 
@@ -39,24 +37,6 @@ class Exposure(Record):
     confined_of_all: Share | None = None
     """Share of the whole topic that a rule confines to the pod. `None` unless partitions are added to an existing
     topic."""
-
-
-@with_added_fields
-@with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class PlacementWarning(Record):
-    """A warning about a placement."""
-
-    code: WarningCode
-    """The machine-readable code."""
-    message: str
-    """A human-readable description."""
-    pod: str | None = None
-    """The affected pod, or `None` if the warning is not specific to one."""
-    topics: tuple[str, ...] = ()
-    """The affected topics."""
-    brokers: tuple[int, ...] = ()
-    """The affected brokers."""
 
 
 @with_added_fields
@@ -153,13 +133,27 @@ class TopicDifference(Record):
 @with_added_fields
 @with_key
 @dataclass(frozen=True, repr=False, slots=True)
-class Note(Record):
-    """A note about an input, such as skipped lines or missing information."""
+class Finding(Record):
+    """A problem or observation reported by a check."""
 
-    code: NoteCode
-    """The code to match on."""
+    code: FindingCode
+    """The machine-readable code."""
+    severity: Severity
+    """The severity."""
     message: str
-    """A human-readable message."""
+    """A human-readable description."""
+    topic: str | None = None
+    """The affected topic, or `None` if the finding is not specific to one."""
+    partition: int | None = None
+    """The affected partition, or `None` if the finding is not specific to one."""
+    brokers: tuple[int, ...] = ()
+    """The affected brokers."""
+    cause: FindingCode | None = None
+    """The code of the finding's cause, or `None` if the result has no causes."""
+    pod: str | None = None
+    """The affected pod, if a placer names one."""
+    topics: tuple[str, ...] = ()
+    """The affected topics, if a placer reports them together."""
 
 
 @with_added_fields
@@ -180,6 +174,8 @@ class Settings(Record):
     """The brokers that get neither replicas nor leaders, besides those in `published`."""
     demoted: tuple[int, ...] = ()
     """The brokers that lead only if no other replica can, besides those in `published`."""
+    new_brokers: tuple[int, ...] = ()
+    """The brokers that `add_brokers` has added, so that planners use them without asking."""
 
 
 @with_added_fields
@@ -320,28 +316,6 @@ class PlanPartition(Record):
     """The replicas, preferred leader first."""
     log_dirs: tuple[str, ...] | None = None
     """The log directory of each replica, or "any". `None` if the input has no directories."""
-
-
-@with_added_fields
-@with_key
-@dataclass(frozen=True, repr=False, slots=True)
-class Finding(Record):
-    """A problem or observation reported by a check."""
-
-    code: FindingCode
-    """The machine-readable code."""
-    severity: Severity
-    """The severity."""
-    message: str
-    """A human-readable description."""
-    topic: str | None = None
-    """The affected topic, or `None` if the finding is not specific to one."""
-    partition: int | None = None
-    """The affected partition, or `None` if the finding is not specific to one."""
-    brokers: tuple[int, ...] = ()
-    """The affected brokers."""
-    cause: FindingCode | None = None
-    """The code of the finding's cause, or `None` if the result has no causes."""
 
 
 @with_added_fields
@@ -1047,3 +1021,6 @@ class TrafficProblem(Record):
     """For a stop, when the application last ran, if that is known."""
     is_unreadable: bool | None = None
     """For lost evidence, whether the offsets cannot be read at all."""
+
+
+__getattr__ = former_class

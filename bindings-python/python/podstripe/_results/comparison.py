@@ -7,7 +7,7 @@ from typing import Any
 from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Overview,
     PodDisk,
 )
@@ -37,7 +37,7 @@ class Comparison(Answer):
     """The name of the canary pod."""
     choices: Rows[ComparedChoice]
     """The choices, in the order given."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The first choices in words."""

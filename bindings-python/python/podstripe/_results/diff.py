@@ -10,11 +10,11 @@ from .common import (
     BrokerChange,
     DiffSummary,
     Finding,
-    Note,
     Overview,
 )
 from .enums import (
     ChangeKind,
+    Verdict,
 )
 
 
@@ -31,11 +31,14 @@ class Diff(Answer):
     brokers: Rows[BrokerChange]
     """The load on each broker before and after, sorted by id."""
     findings: Rows[Finding] = NO_ROWS
-    """Problems that prevent reaching the second assignment. Empty unless brokers are given."""
-    notes: Rows[Note] = NO_ROWS
+    """That the assignments differ, the doubts about the input, and with brokers, what prevents reaching the second
+    one."""
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The differences in words."""
+    verdict: Verdict = NOT_SET
+    """`"fine"` if no finding is an error or a warning, and so if the assignments are the same."""
 
 
 @with_added_fields

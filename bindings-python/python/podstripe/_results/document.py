@@ -8,7 +8,7 @@ from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Broker, Group
 from .common import (
-    Note,
+    Finding,
     Plan,
     Settings,
     TopicState,
@@ -56,7 +56,7 @@ class Document(Answer):
     """Cruise Control's broker sets."""
     proposals: Rows[Proposal] | None = None
     """Cruise Control's proposals."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     disks: Rows[DiskCapacity] = NO_ROWS
     """The capacities of the log directories."""

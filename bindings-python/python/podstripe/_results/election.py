@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Overview,
 )
 
@@ -20,7 +20,7 @@ class Election(Answer):
 
     partitions: Rows[Elected]
     """The partitions, by topic and partition."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the result."""
     overview: Overview = NOT_SET
     """The election in words."""

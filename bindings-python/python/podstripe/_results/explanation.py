@@ -8,13 +8,13 @@ from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Overview,
-    PlacementWarning,
 )
 from .enums import (
     Algorithm,
     Spread,
+    Verdict,
 )
 
 
@@ -34,12 +34,16 @@ class Explanation(Answer):
     """The brokers, sorted by id."""
     topics: Rows[ExplainedTopic]
     """The topics, in the order of the request."""
-    warnings: Rows[PlacementWarning] = NO_ROWS
-    """Warnings to review before using the placement."""
-    notes: Rows[Note] = NO_ROWS
+    warnings: Rows[Finding] = NO_ROWS
+    """The errors and warnings among the findings."""
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the cluster."""
     overview: Overview = NOT_SET
     """What was placed and what failed, in words."""
+    verdict: Verdict = NOT_SET
+    """`"fine"` if no finding is an error or a warning."""
+    findings: Rows[Finding] = NOT_SET
+    """What the placer reports, and the doubts about the input."""
 
 
 @with_added_fields

@@ -10,14 +10,13 @@ from .common import (
     Cause,
     Finding,
     NotChecked,
-    Note,
     Overview,
-    PlacementWarning,
     Plan,
 )
 from .enums import (
     Algorithm,
     Spread,
+    Verdict,
 )
 
 
@@ -37,15 +36,17 @@ class Generated(_WithProposed, Answer):
     """The current assignment."""
     proposed: Plan
     """The proposed assignment."""
-    warnings: Rows[PlacementWarning] = NO_ROWS
-    """Warnings to review before using the result."""
-    notes: Rows[Note] = NO_ROWS
+    warnings: Rows[Finding] = NO_ROWS
+    """The errors and warnings among the findings."""
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     findings: Rows[Finding] = NOT_SET
-    """The findings that `validate` reports for the proposed plan."""
+    """What the placer reports, and what `validate` reports for the proposed plan."""
     causes: Rows[Cause] = NOT_SET
     """The root causes of the findings, most harmful first."""
     not_checked: Rows[NotChecked] = NOT_SET
     """The checks that were skipped for lack of input."""
     overview: Overview = NOT_SET
     """The plan in words."""
+    verdict: Verdict = NOT_SET
+    """`"fine"` if no finding is an error or a warning."""

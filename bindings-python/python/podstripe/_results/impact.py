@@ -13,7 +13,6 @@ from .common import (
     Cause,
     Finding,
     NotChecked,
-    Note,
     Overview,
     PartitionAt,
 )
@@ -63,7 +62,7 @@ class Impact(Answer):
     """Replicas that remain on disk although the plan removes them."""
     not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     causes: Rows[Cause] = NOT_SET
     """The root causes of the findings that `validate` also reports, most harmful first."""

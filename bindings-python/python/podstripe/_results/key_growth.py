@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from .._answer import NO_ROWS, Answer, Record, Rows, with_rows
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Share,
 )
 
@@ -23,7 +23,7 @@ class KeyGrowth(Answer):
     """The effect on canary traffic."""
     other: SetGrowth
     """The effect on non-canary traffic."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about partition counts at which the rule does not split the topic."""
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from .._answer import NO_ROWS, NOT_SET, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Share,
 )
 
@@ -23,7 +23,7 @@ class KeyPartitions(Answer):
     """The partition of each record, or `None` for a record without a key if no random number is left."""
     without_rule: tuple[int | None, ...]
     """The partition of each record without the canary rule, or `None` for a record without a key."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes on whether canary traffic and other traffic share partitions."""
     moved: Share = NOT_SET
     """The share of all keys that change partition when a producer with the same hash adopts the partitioner."""

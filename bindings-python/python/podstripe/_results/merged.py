@@ -8,7 +8,7 @@ from .._answer import Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Plan,
 )
 
@@ -33,7 +33,7 @@ class Merged(Answer):
     """The distinct `min.insync.replicas` settings of the topics, in ascending order."""
     topics_without_min_isr: int
     """The number of topics whose `min.insync.replicas` is unknown."""
-    notes: Rows[Note]
+    notes: Rows[Finding]
     """Notes about the inputs together, such as about one that contradicts an earlier one."""
 
 
@@ -54,7 +54,7 @@ class MergedInput(Record):
     """The number of partitions, or `None` if the format has none."""
     sizes: int | None
     """The number of replica sizes, or `None` if the format has none."""
-    notes: Rows[Note]
+    notes: Rows[Finding]
     """Notes from parsing the input."""
     error: dict[str, Any] | None
     """The reason why the input was rejected. The other inputs are still merged."""

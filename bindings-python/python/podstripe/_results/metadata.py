@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Broker
 from .common import (
-    Note,
+    Finding,
     TopicState,
 )
 
@@ -22,5 +22,5 @@ class Metadata(Answer):
     """The brokers. Their racks are unknown."""
     topics: Rows[TopicState]
     """The topics, in input order, each with its partitions' leaders, replicas and ISR."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""

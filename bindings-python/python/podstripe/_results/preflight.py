@@ -10,7 +10,6 @@ from .._types import Counts
 from .common import (
     Finding,
     NotChecked,
-    Note,
     Overview,
     PodDisk,
     Share,
@@ -52,7 +51,7 @@ class Preflight(Answer):
     """Alternative intervals and pod sizes for the given topics. Empty unless requested."""
     not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     disks: Rows[PodDisk] = NOT_SET
     """The data that each pod holds under the rules. Empty without rules, current topics or replica sizes."""

@@ -17,7 +17,6 @@ from .common import (
     DoubtfulBroker,
     Finding,
     NotChecked,
-    Note,
     Overview,
     Plan,
 )
@@ -50,7 +49,7 @@ class Reassigned(WithPlan, Answer):
     """Number of partitions deferred to a later plan because of a limit."""
     unreachable: Rows[Unreachable] = NO_ROWS
     """Partitions with too few eligible brokers to reach the goal."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     causes: Rows[Cause] = NOT_SET
     """The root causes of the findings that `validate` also reports, most harmful first."""

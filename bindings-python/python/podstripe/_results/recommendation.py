@@ -11,7 +11,6 @@ from .common import (
     Finding,
     LeaderCanary,
     NotChecked,
-    Note,
     Overview,
     Share,
 )
@@ -50,7 +49,7 @@ class Recommendation(Answer):
     """Which pod sizes work with which intervals, for a chart. Cells other than those of `choices` are estimates."""
     not_checked: Rows[NotChecked]
     """The checks that were skipped for lack of input."""
-    notes: Rows[Note]
+    notes: Rows[Finding]
     """Notes about the input."""
     current: RecommendedChoice | None = NOT_SET
     """The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and

@@ -10,7 +10,6 @@ from .._types import Counts
 from .common import (
     Finding,
     NotChecked,
-    Note,
     Overview,
 )
 from .enums import (
@@ -38,7 +37,7 @@ class RestartCheck(_Permission, Answer):
     """All reasons against the restart."""
     not_checked: Rows[NotChecked]
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note]
+    notes: Rows[Finding]
     """Notes about the input."""
     overview: Overview
     """The answer in words."""

@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Overview,
     Plan,
 )
@@ -21,7 +21,7 @@ class Rollback(WithPlan, Answer):
 
     plan: Plan
     """The plan that restores the assignment from before the plan, including log directories if known."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the result."""
     overview: Overview = NOT_SET
     """The rollback in words."""

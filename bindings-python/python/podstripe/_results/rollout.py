@@ -11,7 +11,6 @@ from .common import (
     Finding,
     LeaderCanary,
     NotChecked,
-    Note,
     Overview,
     PartitionAt,
     RolloutStep,
@@ -40,7 +39,7 @@ class Rollout(Answer):
     """Number of replicas above min ISR that must stay in sync."""
     not_checked: Rows[NotChecked] = NO_ROWS
     """Checks that were skipped because of missing input."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     verdict: Verdict = NOT_SET
     """The overall result: fine if there are no warnings or errors."""

@@ -7,12 +7,13 @@ from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Overview,
 )
 from .enums import (
     MovedState,
     StrayReason,
+    Verdict,
 )
 
 
@@ -37,10 +38,14 @@ class Strays(Answer):
     """Total size of stray logs in bytes."""
     stray_bytes_by_broker: dict[int, int]
     """Size of stray logs in bytes, for each broker that has any."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The result in words."""
+    verdict: Verdict = NOT_SET
+    """`"fine"` if no finding is an error or a warning."""
+    findings: Rows[Finding] = NOT_SET
+    """That there are stray logs, including those that a broker has renamed, and the doubts about the input."""
 
 
 @with_added_fields

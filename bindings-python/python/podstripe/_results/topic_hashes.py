@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
-    Note,
+    Finding,
     Overview,
 )
 
@@ -22,7 +22,7 @@ class TopicHashes(Answer):
     """The topics, by name."""
     groups: Rows[GroupHash]
     """The groups, in the order given."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the input."""
     overview: Overview = NOT_SET
     """The number of known hashes, in words."""

@@ -14,7 +14,6 @@ from .common import (
     DoubtfulBroker,
     Finding,
     NotChecked,
-    Note,
     Overview,
 )
 from .enums import (
@@ -40,7 +39,7 @@ class Validation(Answer):
     """The load from the plan's partitions on each broker in the plan or the cluster, sorted by id."""
     not_checked: Rows[NotChecked] = NO_ROWS
     """The checks that were skipped."""
-    notes: Rows[Note] = NO_ROWS
+    notes: Rows[Finding] = NO_ROWS
     """Notes about the inputs."""
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""

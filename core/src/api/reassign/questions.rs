@@ -53,14 +53,11 @@ impl ClusterModel<'_> {
             return Ok(None);
         }
         let without = self.borrowed().with_retiring(&unknown).run_without_overview(task)?;
-        let is_as_good = without.unreachable.len() <= planned.unreachable.len()
+        let loses_rack = |it: &Finding| it.code == FindingCode::RackRetiring && !planned.findings.contains(it);
+        let others_suffice = without.unreachable.len() <= planned.unreachable.len()
             && without.remaining <= planned.remaining
             && without.counts.error <= planned.counts.error
-            && without.counts.warning <= planned.counts.warning
-            && without
-                .findings
-                .iter()
-                .all(|it| it.code != FindingCode::RackRetiring || planned.findings.contains(it));
+            && !without.findings.iter().any(loses_rack);
         let message = format!(
             "{} {} empty, and may be new or already drained; list new ones in newBrokers, and drained ones in the option \
              retiring",
@@ -68,7 +65,7 @@ impl ClusterModel<'_> {
             are(unknown.len())
         );
         let question = Finding::new(FindingCode::EmptyBrokerFilled, Severity::Error, message);
-        Ok(is_as_good.then(|| question.with_brokers(unknown)))
+        Ok(others_suffice.then(|| question.with_brokers(unknown)))
     }
 
     /// Reports the topics that keep more replicas than the new replication factor, because they were not named.
