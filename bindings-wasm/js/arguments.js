@@ -7,7 +7,7 @@
 // WebAssembly frames would leak their stack and allocations.
 
 import { isIterableRanges } from "./deprecated.js";
-import { CLUSTER, isBytes, isMap, isOpaque, tagOf, viewed, withSummaries } from "./fields.js";
+import { CLUSTER, isBytes, isMap, isOpaque, tagOf, viewed, withClusterRules } from "./fields.js";
 
 /** More than core reads, so that it refuses what has been written until there: nothing endless is written. */
 const [DEEPEST, MOST] = [33, 2 ** 25];
@@ -24,7 +24,7 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
  * @returns {[text: string, texts: string[]]}
  */
 export const argumentsText = (values, name, isForWorker = false) =>
-  plainArgumentsText(values.map(withSummaries), name, isForWorker);
+  plainArgumentsText(values.map(withClusterRules), name, isForWorker);
 
 /**
  * Like `argumentsText`, for the entries that take only a plain list of brokers.

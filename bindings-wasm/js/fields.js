@@ -38,21 +38,22 @@ export function withDrawn(request, name, draw) {
 /** The property that holds a cluster as text. It is the only one that remains of a copy. */
 export const CLUSTER = "podstripeCluster";
 
-const SUMMARY = Symbol.for("podstripe.summary");
+const FACTS = Symbol.for("podstripe.facts");
 
-/** Returns a cluster's summary, whose list of brokers now remembers it. A copy of the list does not. */
+/** Returns a cluster's summary, whose list of brokers now remembers its rules. A copy of the list does not. */
 export function linked(summary) {
-  Object.defineProperty(summary.brokers, SUMMARY, { value: summary, configurable: true });
+  const { brokers, settings, notes } = summary;
+  Object.defineProperty(brokers, FACTS, { value: { settings, notes }, configurable: true });
   return summary;
 }
 
 /** Returns a request in which `cluster.brokers` brings the rules of its cluster along. */
-export function withSummaries(request) {
-  const whole = (input) => (input?.[SUMMARY] ? { ...input[SUMMARY], brokers: [...input] } : input);
+export function withClusterRules(request) {
+  const whole = (input) => (input?.[FACTS] ? { ...input[FACTS], brokers: [...input] } : input);
   const own = (key) => Object.getOwnPropertyDescriptor(Object(request), key)?.value;
-  if (own("brokers")?.[SUMMARY]) return { ...request, brokers: whole(request.brokers) };
+  if (own("brokers")?.[FACTS]) return { ...request, brokers: whole(request.brokers) };
   const inputs = own("inputs");
-  return Array.isArray(inputs) && inputs.some((it) => it?.[SUMMARY]) ? { ...request, inputs: inputs.map(whole) } : request;
+  return Array.isArray(inputs) && inputs.some((it) => it?.[FACTS]) ? { ...request, inputs: inputs.map(whole) } : request;
 }
 
 /** Returns whether an object shows nothing of what it holds, as a promise, a file or one with private fields does. */

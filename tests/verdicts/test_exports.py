@@ -57,7 +57,12 @@ HARMS = {
         "drain --broker-list 3",
         "TOO_FEW_BROKERS",
     ),
-    "a drain refills a drained broker": (once_drained, ("drain", [[4]]), "drain --broker-list 4", "EMPTY_BROKER_FILLED"),
+    "a drain refills a drained broker": (
+        once_drained,
+        ("drain", [[4]]),
+        "drain --broker-list 4",
+        "EMPTY_BROKER_FILLED",
+    ),
     "a higher factor refills a drained broker": (
         once_drained,
         ("changeReplicationFactor", [4]),
@@ -112,14 +117,16 @@ def snake(name):
 def python_exports(cluster, result):
     """Returns every way to get the replicas of a result out for Kafka."""
     plan = getattr(result, "plan", getattr(result, "proposed", None))
-    exports = {"convert": lambda: podstripe.convert(result.to_json(), "reassignment", half=None)}
-    if hasattr(result, "proposed"):
-        exports = {}
+    data = json.loads(result.to_json())
+    text = json.dumps(data.get("plan", data.get("proposed", data)))
+    exports = {"convert": lambda: podstripe.convert(text, "reassignment")}
     for name, it in {"result": result, "pickle": pickle.loads(pickle.dumps(result)), "plan": plan}.items():
         if it is not None:
             exports |= {
                 f"{name} as JSON": it.to_reassignment_json,
-                f"{name} for a client": lambda it=it: it.to_client_call("kafka-python", "alter_partition_reassignments"),
+                f"{name} for a client": lambda it=it: it.to_client_call(
+                    "kafka-python", "alter_partition_reassignments"
+                ),
                 f"{name} saved": lambda it=it: cluster.save_plan(it),
             }
     if plan is None:
@@ -174,7 +181,8 @@ def test_javascript_exports_no_harmful_change(package, tmp_path):
           let result;
           found[name] = [codeOf(() => (result = cluster[method](...values)))];
           if (!result) continue;
-          const forms = [result, structuredClone(result), JSON.stringify(result), result.plan ?? result.proposed ?? result];
+          const plan = result.plan ?? result.proposed ?? result;
+          const forms = [result, structuredClone(result), JSON.stringify(result), plan];
           found[name] = [result.findings[0].code, ...forms.flatMap((it) => [
             codeOf(() => toReassignmentJson(it)),
             codeOf(() => toReplicaAssignment(it, result.topics ? null : "t0")),
@@ -194,10 +202,17 @@ def test_javascript_exports_no_harmful_change(package, tmp_path):
 def test_batches_of_a_plan_with_errors_are_not_written(command):
     Path("now.json").write_text(Healthy(9, use=0.88).snapshot())
     drain = "drain --broker-list 1,4 --snapshot now.json --reassignment-json -o plan.json --allow-errors"
-    assert command(*drain.split())[0] == 1 and "error" not in json.loads(Path("plan.json").read_text())["podstripeOrigin"]
-    exit_code, _, error = command(*"batches plan.json --snapshot now.json -o batches".split())
+    assert (
+        command(*drain.split())[0] == 1 and "error" not in json.loads(Path("plan.json").read_text())["podstripeOrigin"]
+    )
+    exit_code, _, error = command(*["batches", "plan.json", "--snapshot", "now.json", "-o", "batches"])
     assert exit_code == 1 and "--allow-errors" in error and not list(Path("batches").iterdir())
-    assert command(*"batches plan.json --snapshot now.json -o batches --allow-errors --fail-on never".split())[0] == 0
+    assert (
+        command(
+            *["batches", "plan.json", "--snapshot", "now.json", "-o", "batches", "--allow-errors", "--fail-on", "never"]
+        )[0]
+        == 0
+    )
     assert list(Path("batches").iterdir())
 
 
@@ -232,7 +247,10 @@ def test_no_export_drops_configs(command):
 def test_the_brokers_of_a_cluster_keep_its_rule_and_its_unknown_facts():
     pods = {"canary": [1, 2, 3], "stable": list(range(4, 10))}
     cluster = load(healthy(), pods=pods, canary=Canary("canary", 10))
-    for placed in (podstripe.place(cluster.brokers, Topic("new", 20, 3)), load(cluster.brokers).place(Topic("new", 20, 3))):
+    for placed in (
+        podstripe.place(cluster.brokers, Topic("new", 20, 3)),
+        load(cluster.brokers).place(Topic("new", 20, 3)),
+    ):
         assert [n for n, row in enumerate(placed.topics["new"].replicas) if min(row) < 4] == [9, 19]
     for snapshot, code in ((without_racks, "RACKS_UNKNOWN"), (with_unread_rule, "RULE_UNKNOWN")):
         with pytest.raises(PlacementError) as caught:
@@ -286,4 +304,8 @@ def test_a_difference_from_a_file_is_a_warning_that_a_script_can_ignore(command)
     assert placed.verdict == "findings" and "TOPIC_DIFFERS" in placed.warnings
     assert list(placed.warnings) == [it for it in placed.findings if it.severity != "info"]
     line = ["place", "--snapshot", "now.json", "--topics-file", "t.yaml"]
-    assert [command(*line, *more)[0] for more in ([], ["--ignore", "TOPIC_DIFFERS"], ["--ignore", "TOPIC_DIFERS"])] == [1, 0, 2]
+    assert [command(*line, *more)[0] for more in ([], ["--ignore", "TOPIC_DIFFERS"], ["--ignore", "TOPIC_DIFERS"])] == [
+        1,
+        0,
+        2,
+    ]

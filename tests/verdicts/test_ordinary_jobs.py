@@ -31,7 +31,9 @@ JOBS = [
     ("drain --broker-list 1 --reassignment-json", 4, False),
     ("change-replication-factor --topic t0 --replication-factor 4", 4, True),
 ]
-TOPICS = "- {name: t0, partitions: 40, configs: {retention.ms: 1000}}\n- {name: new, partitions: 3, replicationFactor: 3}\n"
+TOPICS = (
+    "- {name: t0, partitions: 40, configs: {retention.ms: 1000}}\n- {name: new, partitions: 3, replicationFactor: 3}\n"
+)
 
 
 @pytest.fixture
@@ -69,7 +71,7 @@ def test_the_command_uses_new_brokers_and_raises_a_factor(brokers, command):
 
 @pytest.mark.parametrize("brokers", SIZES)
 def test_the_library_does_each_job_on_the_result_of_the_one_before(brokers):
-    cluster = load(Healthy(brokers).snapshot()).add_brokers(3)
+    cluster = load(Healthy(brokers).snapshot()).add_brokers(6)
     for job in (
         lambda it: it.drain(1),
         lambda it: it.rebalance(),

@@ -23,7 +23,11 @@ class _Exports:
     # A TypedDict could not be passed as a `dict[str, Any]`, and each client has its own class of partition keys.
     @overload
     def to_client_call(
-        self, client: Literal["confluent-kafka", "aiokafka"], call: Literal["create_topics"], *, allow_errors: bool = False
+        self,
+        client: Literal["confluent-kafka", "aiokafka"],
+        call: Literal["create_topics"],
+        *,
+        allow_errors: bool = False,
     ) -> list[dict[str, Any]]: ...
     @overload
     def to_client_call(
@@ -35,11 +39,19 @@ class _Exports:
     ) -> dict[str, dict[str, Any]]: ...
     @overload
     def to_client_call(
-        self, client: Literal["kafka-python", "aiokafka"], call: Literal["create_partitions"], *, allow_errors: bool = False
+        self,
+        client: Literal["kafka-python", "aiokafka"],
+        call: Literal["create_partitions"],
+        *,
+        allow_errors: bool = False,
     ) -> dict[str, dict[str, Any]]: ...
     @overload
     def to_client_call(
-        self, client: Literal["kafka-python"], call: Literal["alter_partition_reassignments"], *, allow_errors: bool = False
+        self,
+        client: Literal["kafka-python"],
+        call: Literal["alter_partition_reassignments"],
+        *,
+        allow_errors: bool = False,
     ) -> dict[Any, list[int]]: ...
     @overload
     def to_client_call(self, client: str, call: str, *, allow_errors: bool = False) -> Any: ...

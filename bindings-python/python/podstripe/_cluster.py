@@ -45,7 +45,7 @@ class Cluster(Methods):
         Passed to a function, they bring the cluster's rules along. A copy or a slice does not.
         """
         table = table_of(self.summary.brokers, Source(Cluster, "brokers", Broker))
-        vars(table)["_summary"] = self.summary
+        vars(table)["_as_input"] = {"brokers": tuple(table), "settings": self.summary.settings, "notes": self.notes}
         return table
 
     @cached_property

@@ -64,7 +64,7 @@ def _opened(value: Any) -> Any:
     if isinstance(value, bytes | bytearray):
         return BytesIO(value)
     # `cluster.brokers` keeps the rule of its cluster.
-    return value._summary if isinstance(value, tuple) and hasattr(value, "_summary") else value
+    return getattr(value, "_as_input", value) if isinstance(value, tuple) else value
 
 
 def _planned(topic: Any) -> Any:

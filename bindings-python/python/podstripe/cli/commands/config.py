@@ -47,7 +47,9 @@ def config(run: Run, source: Annotated[Source, Without(SnapshotFile, ClusterId)]
     return Result(
         text=json.dumps(shown, ensure_ascii=False) if run.format else None,
         report=lambda page: write_settings(page, values, published),
-        failure="the published rule cannot be read" if published and published.problem and is_typed("--bootstrap-server") else None,
+        failure="the published rule cannot be read"
+        if published and published.problem and is_typed("--bootstrap-server")
+        else None,
     )
 
 

@@ -132,7 +132,10 @@ def fleet(
         "warning": any(cluster.fine < cluster.choices for cluster in found.clusters),
         "never": False,
     }
-    return Result(report=lambda page: write_fleet(page, found, table), failure=f"some clusters have {fail_on}s" if failed[fail_on] else None)
+    return Result(
+        report=lambda page: write_fleet(page, found, table),
+        failure=f"some clusters have {fail_on}s" if failed[fail_on] else None,
+    )
 
 
 def _engine(threads: int | None, dask: str | None, ray: str | None) -> Engine:

@@ -148,7 +148,12 @@ def isolate(run: Run, options: PlannerOptions, partial: Partial = False) -> Resu
 
 @_planner(FEW_MOVES)
 def drain(
-    run: Run, options: PlannerOptions, selection: BrokerSelection, partial: Partial = False, to: To = None, new_brokers: NewBrokers = None
+    run: Run,
+    options: PlannerOptions,
+    selection: BrokerSelection,
+    partial: Partial = False,
+    to: To = None,
+    new_brokers: NewBrokers = None,
 ) -> Result:
     """Move all replicas off the given brokers.
 
@@ -165,7 +170,9 @@ def drain(
       podstripe drain ... --rack a --max-moves 100
       podstripe drain ... --broker-list 3 --to 7
     """
-    return _plan(run, options, Cluster.drain, _required(selection), partial=partial, to=to, new_brokers=new_brokers or None)
+    return _plan(
+        run, options, Cluster.drain, _required(selection), partial=partial, to=to, new_brokers=new_brokers or None
+    )
 
 
 @_planner(FEW_MOVES)

@@ -10,7 +10,7 @@ import podstripe
 from ..._reads import PARTS
 from ..._results.enums import ReadableFormat, WritableFormat
 from ..framework.cluster import ClusterId, Source
-from ..framework.command import AllowErrors, noting_refusal, REPORT, OutputFile, Result, command
+from ..framework.command import REPORT, AllowErrors, OutputFile, Result, command, noting_refusal
 from ..framework.groups import Without
 from ..framework.options import argument, option
 from ..framework.run import Run
@@ -106,6 +106,8 @@ def convert(
     run.names |= {"to": "--to", "topic": "--topic"}
     result = Result(text="", keeps_output=True)
     with noting_refusal(result):
-        result.text = podstripe.convert(text, half=half, to=to, format=from_, topic=topic, allow_errors=run.allows_errors)
+        result.text = podstripe.convert(
+            text, half=half, to=to, format=from_, topic=topic, allow_errors=run.allows_errors
+        )
         result.keeps_output = False
     return result

@@ -82,7 +82,9 @@ def leader_canary_command(canary: LeaderCanary, server: str | None) -> list[str]
 def check_as_apply(cluster: Cluster, plan: Reassigned | Plan, max_disk_percent: int | None = None) -> Validation | None:
     """Checks the file of --save as `apply` does. Returns `None` if it would be too large to write or read."""
     try:
-        return cluster.validate(cluster.save_plan(plan, allow_errors=True), for_apply=True, max_disk_percent=max_disk_percent)
+        return cluster.validate(
+            cluster.save_plan(plan, allow_errors=True), for_apply=True, max_disk_percent=max_disk_percent
+        )
     except LimitExceededError:
         return None
 
