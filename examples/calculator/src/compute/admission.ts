@@ -1,9 +1,11 @@
 // Sorts new inputs into facts, plans and rejections, and decides what they replace.
 import type { ErrorDetails, Merged, MergedInput, Snapshot } from "podstripe";
-import type { Input } from "../state/state.js";
+import type { Change } from "../state/changes.js";
+import type { Input, State } from "../state/state.js";
 import { contentOf, type Text } from "../state/text.js";
-import { firstOf } from "../words.js";
-import { mergedOf, textsOf } from "./inputs.js";
+import { firstOf, messageOf } from "../words.js";
+import { mergedInputsOf, mergedOf, textsOf } from "./inputs.js";
+import { reducedInput, reducedPlan } from "./reading.js";
 import { unpacked } from "./unzip.js";
 import { rejectionText } from "./wording.js";
 
@@ -42,7 +44,7 @@ interface Read {
 
 /** Adds inputs. Those that arrive together never replace each other. */
 export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admission> {
-  const older = inputs.length > 0 ? (await mergedOf(textsOf(inputs))).inputs : [];
+  const older = inputs.length > 0 ? (await mergedInputsOf(inputs)).inputs : [];
   const opened = await Promise.all(added.map(unpacked));
   const accepted: Read[] = [];
   const plans: Text[] = [];
@@ -51,8 +53,8 @@ export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admis
     const merged = await mergedOf([input.text]);
     const [facts] = merged.inputs;
     if (facts?.error) rejected.push(await rejectionOf(facts.error, input));
-    else if (merged.plan) plans.push(input.text);
-    else if (facts) accepted.push({ input, merged, facts });
+    else if (merged.plan) plans.push(await reducedPlan(input.text));
+    else if (facts) accepted.push({ input: await reducedInput(input, merged), merged, facts });
   }
 
   const complete = keepsAll ? [] : accepted.filter(({ merged }) => !isPartial(merged));
@@ -70,6 +72,36 @@ export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admis
   const notes = opened.flatMap(({ note }) => note ?? []);
   const isNewer = older.some(({ topics }) => topics !== null) && complete.some(({ facts }) => facts.topics !== null);
   return { inputs: [...kept, ...accepted.map(({ input }) => input)], plans, replaced, isNewer, rejected, notes };
+}
+
+/** Reduces the texts of a link or a file, which up to version 7 were the originals. Unreadable ones are dropped. */
+export async function reduced(state: State): Promise<{ state: State; rejected: Rejection[] }> {
+  const { cluster, changes, pinned } = state;
+  const rejected: Rejection[] = [];
+  const inputOf = async (input: Input): Promise<Input[]> => {
+    if (input.read) return [input];
+    const merged = await mergedOf([input.text]);
+    const error = merged.inputs[0]?.error;
+    if (error) rejected.push(await rejectionOf(error, input));
+    return error ? [] : [await reducedInput(input, merged)];
+  };
+  const changeOf = async (change: Change): Promise<Change> => {
+    if (change.kind !== "plan" || change.text === null) return change;
+    try {
+      return { ...change, text: await reducedPlan(change.text) };
+    } catch (fault) {
+      rejected.push({ message: `A pasted plan was not loaded: ${messageOf(fault)}` });
+      return { ...change, text: "" };
+    }
+  };
+  const inputs = cluster.kind === "loaded" && { inputs: (await Promise.all(cluster.inputs.map(inputOf))).flat() };
+  const own = {
+    ...state,
+    cluster: { ...cluster, ...inputs },
+    changes: await Promise.all(changes.map(changeOf)),
+    pinned: pinned && { ...pinned, changes: await Promise.all(pinned.changes.map(changeOf)) },
+  };
+  return { state: own, rejected };
 }
 
 /** A list of brokers that someone has written, such as an inventory or a map of pods, may have only some. */

@@ -5,7 +5,7 @@ import { designOf, type Source } from "../state/state.js";
 import { cachedByValue } from "./cache.js";
 import { snapshotOf } from "./designed.js";
 import { withDiskSize } from "./disks.js";
-import { clusterOfInputs, described, mergedOf, textsOf } from "./inputs.js";
+import { clusterOfInputs, described, mergedInputsOf } from "./inputs.js";
 import { membersOf, withPod } from "./pods.js";
 import { worded } from "./wording.js";
 
@@ -80,7 +80,7 @@ export type Fact = "topics" | "brokers" | "sizes";
 export async function inventory(source: Source): Promise<Inventory> {
   const { cluster, isAssumed } = await todayOf(source);
   const { brokers, topics, partitions, sizes } = cluster.summary;
-  const merged = source.kind === "loaded" ? await mergedOf(textsOf(source.inputs)) : undefined;
+  const merged = source.kind === "loaded" ? await mergedInputsOf(source.inputs) : undefined;
   const missing: Fact[] = [];
   if (topics === null) missing.push("topics");
   if (!merged?.brokersListed || brokers.some(({ rack }) => rack === undefined)) missing.push("brokers");

@@ -4,7 +4,7 @@ import type { Risk } from "podstripe-elements/data";
 import type { Source } from "../state/state.js";
 import { cached } from "./cache.js";
 import { todayOf } from "./cluster.js";
-import { mergedOf, textsOf } from "./inputs.js";
+import { mergedInputsOf } from "./inputs.js";
 import { isRedacted } from "./redaction.js";
 import { auditOf } from "./reports.js";
 
@@ -19,7 +19,7 @@ const REDACTED = "this cluster is redacted, so its topics have invented names, a
 export async function risksOfInputs(source: Source): Promise<Risk[]> {
   if (source.kind !== "loaded") return [];
   const { cluster, outdated } = await todayOf(source);
-  const { inputs, notes } = await mergedOf(textsOf(source.inputs));
+  const { inputs, notes } = await mergedInputsOf(source.inputs);
   const risks = [...omissionsOf(cluster)];
   if (source.diskBytes !== null) risks.push({ kind: "info", text: DISKS_ASSUMED });
   if (isRedacted(source)) risks.push({ kind: "info", text: REDACTED });

@@ -11,6 +11,13 @@ export const mergedOf = cachedByValue(3, async (texts: readonly Text[]): Promise
 
 export const textsOf = (inputs: readonly Input[]): Text[] => inputs.map(({ text }) => text);
 
+/** Like `mergedOf`, but describes each input as it was before it was reduced. */
+export async function mergedInputsOf(inputs: readonly Input[]): Promise<Merged> {
+  const merged = await mergedOf(textsOf(inputs));
+  const original = (own: MergedInput, at: number) => ({ ...own, ...(!own.error && inputs[at]?.read) }) as MergedInput;
+  return { ...merged, inputs: merged.inputs.map(original) };
+}
+
 export async function clusterOfInputs(inputs: readonly Input[], minInsyncReplicas: number | null): Promise<Cluster> {
   const { snapshot, plan } = await mergedOf(textsOf(inputs));
   const newest = async (part: Input["replaces"][number]): Promise<string | null> => {

@@ -11,7 +11,7 @@ export type Fields = { [name: string]: Json };
  * The version of links and files. Version 1 was JSON, which begins with a brace. Later versions are encoded alike.
  * `state/migration.ts` converts the fields of versions 1 to 6.
  */
-export const VERSION = 7;
+export const VERSION = 8;
 const PREFIX = `#${VERSION}.`;
 
 /** What links often hold, so that they need not, the likeliest last. With another text old links do not open. */

@@ -6,7 +6,10 @@ import { Count, Exempt, Ids, TextField, orNull } from "./fields.js";
 import { SAMPLES, SAMPLE_NAMES } from "./samples.js";
 
 const Input = v.object({
+  /** What podstripe has read from the input, in a format that it reads again. */
   text: TextField,
+  /** The format of the original, and the notes about it. Without this, `text` is still the original, as up to version 7. */
+  read: v.optional(v.object({ what: v.string(), notes: v.array(v.object({ code: v.string(), message: v.string() })) })),
   /** The name of its file, if it had one. */
   name: v.optional(v.string(), ""),
   /** The parts that this input and the later ones list completely. What only earlier inputs have of them is gone. */
@@ -83,6 +86,13 @@ export const designOf = (source: Exclude<Source, Loaded>): Design =>
   source.kind === "design" ? source.design : SAMPLES[source.name].design;
 
 export const isEmpty = (source: Source): boolean => source.kind === "loaded" && source.inputs.length === 0;
+
+/** Returns whether the state may have data of a real cluster. Changes keep its names after the inputs are removed. */
+export function isPrivate({ cluster, changes, view, pinned }: State): boolean {
+  const all = [...changes, ...(pinned?.changes ?? [])];
+  if (cluster.kind !== "loaded") return all.some((change) => change.kind === "plan" && change.text !== "");
+  return cluster.inputs.length > 0 || all.length > 0 || view.topic !== "" || cluster.assumed !== null;
+}
 
 /** Without changes, there is no After. */
 export const timeOf = ({ changes, view }: Pick<State, "changes" | "view">): View["time"] =>

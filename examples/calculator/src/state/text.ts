@@ -15,7 +15,7 @@ const PART = 2 << 20;
 let pastes = 0;
 
 /** Converts a long string to a file in parts, so that the page stays responsive. */
-export async function textOfString(content: string): Promise<Text> {
+export async function textOfString(content: string, name = ""): Promise<Text> {
   if (content.length <= MOST_SHORT) return content;
   const parts: Blob[] = [];
   for (let from = 0, end = 0; from < content.length; from = end) {
@@ -26,7 +26,7 @@ export async function textOfString(content: string): Promise<Text> {
     await new Promise((resume) => setTimeout(resume));
   }
   pastes += 1;
-  return new File(parts, `pasted text ${pastes}`);
+  return new File(parts, name || `pasted text ${pastes}`);
 }
 
 /** Throws if the file is too large, without reading it. */

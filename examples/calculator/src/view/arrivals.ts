@@ -56,8 +56,9 @@ export function listen(page: Page): void {
 export async function admit(page: Page, added: readonly Input[]): Promise<void> {
   const saved = (await Promise.all(added.map(({ text }) => stateOfFile(text)))).find(Boolean);
   if (saved) {
-    page.set(saved);
-    return page.show({ open: undefined, notice: undefined, editsCluster: false });
+    const { state, rejected } = await page.answers.planner.call("reduced", saved);
+    page.set(state);
+    return page.show({ open: undefined, notice: { faults: rejected, notes: [] }, editsCluster: false });
   }
   const { cluster } = page.state;
   await add(page, cluster.kind === "loaded" ? cluster.inputs : [], added, false);

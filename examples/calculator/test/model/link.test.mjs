@@ -127,7 +127,7 @@ test("a link with a character less, more or another one is damaged", () => {
       assert.deepEqual(fields, fieldsOf(fragment), wrong);
     }
   }
-  assert.throws(() => fieldsOf(fragment.replace("#7.", "#8.")), /newer version/);
+  assert.throws(() => fieldsOf(fragment.replace("#8.", "#9.")), /newer version/);
   for (const wrong of ["#[]", "#%5B%5D", "#5", "#null", "#part-of-a-page", "#2.", "#{"]) {
     assert.throws(() => fieldsOf(wrong), Error, wrong);
   }

@@ -47,9 +47,10 @@ test("a plan fills the change that waits for one", () => {
   assert.deepEqual(kindsOf(page.withPlan(FIRST, "p")), ["canary", "plan"]);
 });
 
-test("a link omits everything of a state that is too long, and a file keeps it", async () => {
+test("a state that is too long fits no link, and a file keeps it", async () => {
   const long = "x".repeat(20_001);
   const state = stateOf(loaded(long), [newChange("grow", { topic: "secret" })]);
+  assert.equal(page.fitsLink(state), false);
   assert.deepEqual(page.stateOfFragment(page.fragmentOf(state)).state, stateOf(page.NOTHING_LOADED));
   const { cluster, changes } = await page.stateOfFile(await page.fileOf(state));
   assert.deepEqual([await cluster.inputs[0].text.text(), changes], [long, state.changes]);
@@ -63,7 +64,7 @@ test("a damaged link or file says what is wrong", async () => {
   );
   assert.match(faultOf({ name: "x" }), /none of the calculator's fields/);
   assert.match(faultOf({ mode: "cluster", cluster: { plan: { throttle: "$(echo 5)" } } }), /pace.throttle/);
-  await assert.rejects(page.stateOfFile('{"madeBy": "podstripe calculator", "version": 8}'), /newer version/);
+  await assert.rejects(page.stateOfFile('{"madeBy": "podstripe calculator", "version": 9}'), /newer version/);
   assert.equal(await page.stateOfFile('{"brokers": [{"id": 1}]}'), undefined);
 });
 

@@ -19,14 +19,23 @@ function linked(fragment) {
   return state;
 }
 
-/** Returns the state of a link and a file, which must be the same, and its chain. */
+/** Reduces the texts of a state as the page does when it opens one. None may be rejected. */
+async function reduced(given) {
+  const { state, rejected } = await page.ANSWERS.reduced(given);
+  assert.deepEqual(rejected, []);
+  return state;
+}
+
+/** Returns the state of a link and a file, which must be the same, and its chain. `fields` is the state as stored. */
 async function opened(fragment, file) {
-  const state = linked(fragment);
-  assert.deepEqual(await page.stateOfFile(file), state);
-  assert.deepEqual(linked(page.fragmentOf(state)), state);
+  const fields = linked(fragment);
+  assert.deepEqual(await page.stateOfFile(file), fields);
+  const state = await reduced(fields);
+  assert.deepEqual(linked(page.linkOf(state)), state);
+  assert.deepEqual(await ask("summary", state), await ask("summary", fields));
   const chain = await page.chainOf(state);
   assert.equal(chain.obstacle, undefined);
-  return { state, ...chain };
+  return { fields, state, ...chain };
 }
 
 /** Returns the cluster of an older state with its selected pod, by the calls that its release made. */
@@ -71,11 +80,12 @@ test("version 1: a design has the same assignment, failure and pinned design", a
 test("version 1: pasted texts keep their brokers and rule, and a plan alone is the cluster", async () => {
   const brokers = [0, 1, 2, 3, 4, 5].map((id) => ({ id, rack: "abc"[id % 3], pod: id < 3 ? "stable" : "canary" }));
   const fragmentOf = (fields) => `#${encodeURIComponent(JSON.stringify({ brokers, interval: 3, ...fields }))}`;
-  const { today } = await page.chainOf(linked(fragmentOf({ current: recorded("describe.txt") })));
+  const { today } = await page.chainOf(await reduced(linked(fragmentOf({ current: recorded("describe.txt") }))));
   assert.deepEqual(assignmentOf(today), assignmentOf(load(recorded("describe.txt"))));
   assert.deepEqual([membersOf(today), today.rules[0].interval], [[3, 4, 5], 3]);
   const text = '{"version": 1, "partitions": [{"topic": "t", "partition": 0, "replicas": [0, 1]}]}';
-  assert.deepEqual([...assignmentOf((await page.chainOf(linked(fragmentOf({ text })))).today)], [["t-0", [0, 1]]]);
+  const planned = await reduced(linked(fragmentOf({ text })));
+  assert.deepEqual([...assignmentOf((await page.chainOf(planned)).today)], [["t-0", [0, 1]]]);
 });
 
 test("version 2: the stored links show their recorded figures and assignment", async () => {
@@ -180,8 +190,8 @@ for (const [kind, fragment] of Object.entries(JSON.parse(stored("stored-c8d77444
 test("version 7: the stored links and files have the same state, and the samples the same clusters", async () => {
   const { states, samples } = JSON.parse(stored("calculator-7.json"));
   for (const { fragment, exported: file } of states) {
-    const { state } = await opened(fragment, JSON.stringify(file));
-    assert.deepEqual({ madeBy: file.madeBy, version: 7, ...state }, file);
+    const { fields } = await opened(fragment, JSON.stringify(file));
+    assert.deepEqual({ madeBy: file.madeBy, version: 7, ...fields }, file);
   }
   assert.deepEqual(
     new Set(states.flatMap(({ exported: file }) => file.changes.map(({ kind }) => kind))),
@@ -189,4 +199,17 @@ test("version 7: the stored links and files have the same state, and the samples
   );
   for (const [name, sha256] of Object.entries(samples))
     assert.equal(digestOf(page.snapshotOf(page.SAMPLES[name].design)), sha256, name);
+});
+
+test("version 8: the stored links and files have the same state, with the same cluster and inputs", async () => {
+  for (const { fragment, exported: file, inputs, sha256 } of JSON.parse(stored("calculator-8.json"))) {
+    const { state, today } = await opened(fragment, JSON.stringify(file));
+    assert.deepEqual({ madeBy: file.madeBy, version: 8, ...state }, file);
+    assert.deepEqual(
+      (await page.ANSWERS.inventory(state.cluster)).inputs,
+      inputs.map((what) => ({ what, fault: undefined })),
+    );
+    const brokers = today.brokers.map(({ id, rack, pod }) => [id, rack, pod]);
+    assert.equal(digestOf([brokers, today.rules, [...assignmentOf(today)]]), sha256);
+  }
 });

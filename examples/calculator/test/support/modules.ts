@@ -3,6 +3,7 @@ export { ANSWERS } from "../../src/compute/answers/index.js";
 export { preview } from "../../src/compute/answers/preview.js";
 export { chainOf } from "../../src/compute/chain.js";
 export { snapshotOf } from "../../src/compute/designed.js";
+export { TOPIC_CONFIGS } from "../../src/compute/reading.js";
 export { worded } from "../../src/compute/wording.js";
 export * from "../../src/sharing/address.js";
 export * from "../../src/sharing/file.js";

@@ -1,7 +1,8 @@
 // Everything that the planner's worker answers. These are plain functions, so tests call them without a browser.
 import { inventory } from "../cluster.js";
 import { archive } from "../export/archive.js";
-import { admit } from "../admission.js";
+import { admit, reduced } from "../admission.js";
+import { reducedPlan } from "../reading.js";
 import { redacted } from "../redaction.js";
 import { advice } from "./advice.js";
 import { details } from "./details.js";
@@ -21,6 +22,8 @@ export const ANSWERS = {
   topicNames,
   details,
   admit,
+  reduced,
+  reducedPlan,
   archive,
   redacted,
 };

@@ -1,5 +1,5 @@
 // The changes that move replicas between brokers, apart from the canary.
-import { merge, type Cluster } from "podstripe";
+import { merge, type Cluster, type Plan } from "podstripe";
 import type { ChangeOf } from "../../state/changes.js";
 import { rejectionText } from "../wording.js";
 import { Incomplete, planned, rackOption, type Step } from "./step.js";
@@ -37,13 +37,18 @@ export function rebalanceStep(before: Cluster, change: ChangeOf<"rebalance">): S
   return planned(before, (options) => before.rebalance({ ...options, maxMoves, bytesOnly, partial, internalTopics }));
 }
 
-/** `text` is a plan from any tool. */
-export function pastedStep(before: Cluster, text: string): Step {
-  if (text.trim() === "") throw new Incomplete("Paste a plan, or drop its file on the page.");
+/** Returns the plan in a text from any tool. Throws if there is none. */
+export function planIn(text: string): Plan {
   const { plan, inputs } = merge({ inputs: [text] });
   const [{ error = null, what = null } = {}] = inputs;
   if (error) throw new Error(rejectionText(error, "a reassignment plan"));
   if (!plan) throw new Error(`this is ${what}, not a plan`);
+  return plan;
+}
+
+export function pastedStep(before: Cluster, text: string): Step {
+  if (text.trim() === "") throw new Incomplete("Paste a plan, or drop its file on the page.");
+  const plan = planIn(text);
   // A saved plan also has its goal, and the state that it expects.
   const input = text.includes('"podstripePlan"') ? text : plan;
   const result = before.validate(input, rackOption(before));

@@ -30,6 +30,7 @@ export function inputsForm(page: Page, cluster: Loaded): TemplateResult {
       <textarea
         id=${PASTE_BOX}
         rows="2"
+        autocomplete="off"
         spellcheck="false"
         .value=${live(draft)}
         @input=${(event: Event) => page.show({ draft: valueOf(event) })}
