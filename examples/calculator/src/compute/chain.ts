@@ -49,7 +49,8 @@ export function clusterBefore({ today, steps }: Chain, at: number): Cluster | un
   return at === 0 ? today : steps[at - 1]?.after;
 }
 
-async function withPlanOfInputs(change: Change, source: Source): Promise<Change> {
+/** Gives a change the plan among the inputs, if it stands for that. */
+export async function withPlanOfInputs(change: Change, source: Source): Promise<Change> {
   if (change.kind !== "plan" || change.text !== null || source.kind !== "loaded") return change;
   const { plan } = await mergedOf(textsOf(source.inputs));
   return { ...change, text: plan ? JSON.stringify(plan) : "" };

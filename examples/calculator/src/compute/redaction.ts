@@ -2,8 +2,9 @@
 import { merge, type Snapshot } from "podstripe";
 import type { Change } from "../state/changes.js";
 import type { Exempt } from "../state/fields.js";
-import type { Source, State } from "../state/state.js";
+import { isEmpty, isPrivate, type Source, type State } from "../state/state.js";
 import { contentOf } from "../state/text.js";
+import { withPlanOfInputs } from "./chain.js";
 import { todayOf } from "./cluster.js";
 import { seedOf } from "./steps/topics.js";
 
@@ -37,26 +38,34 @@ class Names {
 
 /** Replaces the inputs with one redacted snapshot, and renames the topics of the changes to match. */
 export async function redacted(state: State): Promise<State> {
+  if (!isPrivate(state)) return state;
   const { cluster: source, changes, view, pinned } = state;
-  if (source.kind !== "loaded") return state;
-  const { cluster } = await todayOf(source);
-  const text = cluster.toJson({ redact: true });
-  // Redaction keeps the order of the topics.
-  const [real = [], renamed = []] = [cluster.topics, (JSON.parse(text) as Snapshot).topics].map((topics) =>
-    topics?.map(({ name }) => name),
-  );
-  const names = new Names(real, renamed);
+  const { cluster, names } = await redactedSource(source);
   // A prefix may match a topic that a later change creates.
   for (const change of changes)
     if (change.kind === "create") for (const { name } of change.topics) names.of(name.trim());
-  const all = (own: readonly Change[]): Promise<Change[]> => Promise.all(own.map((it) => redactedChange(it, names)));
+  const one = async (change: Change): Promise<Change> => redactedChange(await withPlanOfInputs(change, source), names);
+  const all = (own: readonly Change[]): Promise<Change[]> => Promise.all(own.map(one));
   return {
     ...state,
-    cluster: { ...source, inputs: [{ text, name: INPUT_NAME, replaces: [] }], assumed: null },
+    cluster,
     changes: await all(changes),
     view: { ...view, topic: names.of(view.topic) },
     pinned: pinned && { ...pinned, changes: await all(pinned.changes) },
   };
+}
+
+async function redactedSource(source: Source): Promise<{ cluster: Source; names: Names }> {
+  if (isEmpty(source)) return { cluster: { ...source, assumed: null }, names: new Names([], []) };
+  const { cluster } = await todayOf(source);
+  const real = cluster.topics?.map(({ name }) => name) ?? [];
+  // A sample or a design is private only for its pasted plans.
+  if (source.kind !== "loaded") return { cluster: source, names: new Names(real, real) };
+  const text = cluster.toJson({ redact: true });
+  // Redaction keeps the order of the topics.
+  const renamed = (JSON.parse(text) as Snapshot).topics?.map(({ name }) => name) ?? [];
+  const inputs = [{ text, read: { what: "a cluster snapshot", notes: [] }, name: INPUT_NAME, replaces: [] }];
+  return { cluster: { ...source, inputs, assumed: null }, names: new Names(real, renamed) };
 }
 
 async function redactedChange(change: Change, names: Names): Promise<Change> {
