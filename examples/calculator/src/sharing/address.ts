@@ -1,7 +1,7 @@
 // The state as the fragment of the page's address.
 import { checked } from "../state/fields.js";
 import { migrated } from "../state/migration.js";
-import { FIRST, NOTHING_LOADED, State } from "../state/state.js";
+import { FIRST, NOTHING_LOADED, State, isPrivate } from "../state/state.js";
 import { MOST_SHORT, type Text } from "../state/text.js";
 import { messageOf } from "../words.js";
 import { fieldsOf, linkOf } from "./link.js";
@@ -12,7 +12,7 @@ export interface Opened {
   fault?: string;
 }
 
-/** Reads the fields of any version. Only version 7 has a list of changes. */
+/** Reads the fields of any version. Versions 1 to 6 have no list of changes. */
 export const stateOfFields = (fields: Record<string, unknown>): State =>
   "changes" in fields ? checked(State, fields) : migrated(fields);
 
@@ -33,6 +33,6 @@ export function fitsLink({ cluster, changes, pinned }: State): boolean {
   return [...inputs, ...plans].reduce((sum: number, text) => sum + lengthOf(text), 0) <= MOST_SHORT;
 }
 
-/** If the state is too long, the fragment has nothing of it, and opens the page for loading a cluster. */
+/** Returns the fragment for the address bar. That of a private state has nothing of it, and offers to load a cluster. */
 export const fragmentOf = (state: State): string =>
-  linkOf(fitsLink(state) ? state : { cluster: NOTHING_LOADED, changes: [] });
+  linkOf(isPrivate(state) ? { cluster: NOTHING_LOADED, changes: [] } : state);

@@ -1,10 +1,11 @@
 // The page. It holds the state, and renders the parts of the view in the order in which a phone shows them.
 import { LitElement, html, nothing, type TemplateResult } from "lit";
 import { customElement } from "lit/decorators.js";
-import { stateOfFragment, type Opened } from "../sharing/address.js";
+import type { Opened } from "../sharing/address.js";
 import { deleteExpired } from "../sharing/session.js";
-import { Undo } from "../sharing/undo.js";
+import { BLANK, Undo } from "../sharing/undo.js";
 import { isEmpty, type Input, type State } from "../state/state.js";
+import { stopped } from "../words.js";
 import { answer } from "./answer.js";
 import { admit, faultNotice, listen } from "./arrivals.js";
 import { podChoices } from "./changes/canary-choices.js";
@@ -25,37 +26,44 @@ const LOADING = html`<main><p role="status">Loading the calculator…</p></main>
 
 @customElement("placement-calculator")
 export class Calculator extends LitElement implements Page {
-  state: State;
-  ui: Ui;
+  state = BLANK;
+  ui: Ui = {
+    open: undefined,
+    selected: [],
+    fold: undefined,
+    editsCluster: false,
+    suggestsTopics: false,
+    withBatches: false,
+    accepted: undefined,
+    exported: "",
+    draft: "",
+    notice: undefined,
+  };
   readonly answers = new Questions(() => this.requestUpdate());
   private readonly undo: Undo;
   private readonly toolbar: Toolbar;
   private nextFocus: string | undefined;
   /** Inputs are taken one after the other, because each may replace the one before. */
   private arrivals = Promise.resolve();
+  private hasOpened = false;
   private hasStartedOffline = false;
 
   constructor() {
     super();
-    const { state, fault } = stateOfFragment(location.hash);
-    this.state = state;
-    this.ui = {
-      open: state.changes.length > 0 ? state.changes.length - 1 : undefined,
-      selected: [],
-      fold: undefined,
-      editsCluster: isEmpty(state.cluster),
-      suggestsTopics: false,
-      withBatches: false,
-      accepted: undefined,
-      exported: "",
-      draft: "",
-      notice: fault === undefined ? undefined : faultNotice(fault),
-    };
-    this.undo = new Undo(state, {
+    this.undo = new Undo({
+      reduce: async (given) => {
+        this.requestUpdate();
+        const { state, rejected } = await this.answers.planner.call("reduced", given);
+        return {
+          state,
+          ...(rejected.length > 0 && { fault: rejected.map(({ message }) => stopped(message)).join(" ") }),
+        };
+      },
       opened: (opened) => this.open(opened),
       recorded: (problem) => this.show(problem === undefined ? {} : { notice: faultNotice(problem) }),
     });
     this.toolbar = new Toolbar(this, this.undo);
+    this.undo.start();
     listen(this);
     this.addEventListener("validity", () => this.requestUpdate());
   }
@@ -72,6 +80,10 @@ export class Calculator extends LitElement implements Page {
 
   get hasInvalidField(): boolean {
     return this.fields.some(({ problem }) => problem !== "");
+  }
+
+  get hasPendingField(): boolean {
+    return this.fields.some(({ isPending }) => isPending);
   }
 
   set(state: State, focus?: string): void {
@@ -94,18 +106,24 @@ export class Calculator extends LitElement implements Page {
   }
 
   private open({ state, fault }: Opened): void {
+    if (!this.hasOpened) {
+      const open = state.changes.length > 0 ? state.changes.length - 1 : undefined;
+      this.show({ open, editsCluster: isEmpty(state.cluster) });
+    }
+    this.hasOpened = true;
     this.state = state;
     for (const field of this.fields) field.discard();
     this.show({ notice: fault === undefined ? undefined : faultNotice(fault), selected: [], exported: "" });
   }
 
   protected override willUpdate(): void {
-    this.answers.ask(this.state, this.ui);
+    if (!this.undo.isOpening) this.answers.ask(this.state, this.ui);
   }
 
   protected override updated(): void {
     if (this.nextFocus !== undefined) void this.moveFocus(this.nextFocus);
     this.nextFocus = undefined;
+    if (this.undo.isOpening) return;
     if (this.hasStartedOffline || !(isEmpty(this.state.cluster) || this.answers.planner.get("summary").last)) return;
     this.hasStartedOffline = true;
     deleteExpired().catch(() => {});
@@ -120,7 +138,8 @@ export class Calculator extends LitElement implements Page {
   }
 
   override render(): TemplateResult {
-    return html`${this.toolbar.render()} ${this.answers.isStarting ? LOADING : this.renderMain()}`;
+    const isLoading = this.answers.isStarting || this.undo.isOpening;
+    return html`${this.toolbar.render()} ${isLoading ? LOADING : this.renderMain()}`;
   }
 
   private renderMain(): TemplateResult {

@@ -42,7 +42,8 @@ export function exportCard(page: Page): unknown {
 }
 
 /** Returns why nothing can be exported now. The reason is empty if it will pass by itself. */
-function obstacleOf({ answers: { planner }, hasInvalidField }: Page): string | undefined {
+function obstacleOf({ answers: { planner }, hasInvalidField, hasPendingField }: Page): string | undefined {
+  if (hasPendingField) return "";
   if (hasInvalidField) return "Correct the marked field first.";
   const steps = planner.get("steps").current;
   const stuck = steps?.findIndex(({ made }) => !made) ?? -1;

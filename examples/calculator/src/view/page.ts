@@ -41,6 +41,8 @@ export interface Page {
   readonly answers: Questions;
   /** Whether a field has text that was not applied. The results are then for its previous value. */
   readonly hasInvalidField: boolean;
+  /** Whether the text of a field is still being read. The results are then for its previous value too. */
+  readonly hasPendingField: boolean;
   /** `focus` selects the control that gets the focus, for an edit that removes the one that has it. */
   set(state: State, focus?: string): void;
   show(ui: Partial<Ui>, focus?: string): void;

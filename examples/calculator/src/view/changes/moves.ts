@@ -2,9 +2,13 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { StepView } from "../../compute/answers/steps.js";
 import { BYTES_ONLY, INTERNAL_TOPICS, PARTIAL } from "../../compute/wording.js";
+import { newChange, type Change } from "../../state/changes.js";
 import { MOST_BROKERS } from "../../state/design.js";
+import { withChangeEdited } from "../../state/edits.js";
+import { capitalized, messageOf, stopped } from "../../words.js";
 import { checkbox, countField, diskField, filePicker, idsField, select, textField } from "../controls/fields.js";
 import { newIdsOf } from "../controls/parsing.js";
+import type { Page } from "../page.js";
 import type { Form } from "./form.js";
 
 /** The option is offered only once podstripe has advised it. */
@@ -49,7 +53,27 @@ export function rebalanceForm({ change, step, edit }: Form<"rebalance">): Templa
   ${partialOption(change.partial, step, edit)}`;
 }
 
-export function planForm({ page, change: { text }, edit }: Form<"plan">): TemplateResult {
+/** The change that has replaced each edited one. By the time that a text is read, its change may be edited or moved. */
+const successors = new WeakMap<Change, Change>();
+
+/** The text may have other lines, so only its plan enters the state. */
+async function acceptPlan(page: Page, change: Change, typed: string): Promise<void> {
+  const text = await page.answers.planner.call("reducedPlan", typed).catch((cause) => {
+    throw new Error(stopped(capitalized(messageOf(cause))), { cause });
+  });
+  let current = change;
+  while (!page.state.changes.includes(current)) {
+    const next = successors.get(current);
+    if (!next) return;
+    current = next;
+  }
+  const edited = newChange("plan", { text });
+  successors.set(current, edited);
+  page.set(withChangeEdited(page.state, page.state.changes.indexOf(current), edited));
+}
+
+export function planForm({ page, change, edit }: Form<"plan">): TemplateResult {
+  const { text } = change;
   if (typeof text !== "string") {
     return html`<p>
       ${text ? text.name : "The plan among the inputs"}
@@ -57,6 +81,6 @@ export function planForm({ page, change: { text }, edit }: Form<"plan">): Templa
     </p>`;
   }
   const placeholder = '{"version": 1, "partitions": […]}';
-  return html`${textField("A reassignment plan from any tool", text, (own) => edit({ text: own }), { kind: "lines", placeholder })}
+  return html`${textField("A reassignment plan from any tool", text, (own) => acceptPlan(page, change, own), { kind: "lines", placeholder })}
   ${filePicker(page, "Add a plan from a file")}`;
 }

@@ -16,7 +16,7 @@ export const valueOf = ({ target }: Event): string => (target as HTMLInputElemen
 export function textField(
   label: string,
   value: string,
-  accept: (text: string) => void,
+  accept: (text: string) => void | Promise<void>,
   options: Options = {},
 ): TemplateResult {
   const { kind = "text", placeholder = "", suggestions = "" } = options;

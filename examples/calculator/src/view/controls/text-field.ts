@@ -9,7 +9,7 @@ const PAUSE = 300;
 
 let fields = 0;
 
-/** Dispatches a bubbling `validity` event when its problem changes. */
+/** Dispatches a bubbling `validity` event when its problem or `isPending` changes. */
 @customElement("text-field")
 export class TextField extends LitElement {
   @property() label = "";
@@ -18,10 +18,12 @@ export class TextField extends LitElement {
   @property() kind: "text" | "numeric" | "decimal" | "lines" = "text";
   /** The id of a datalist. */
   @property() suggestions = "";
-  /** Applies the text. It throws to reject it. */
-  @property({ attribute: false }) accept: (text: string) => void = () => {};
+  /** Applies the text. It throws, or returns a promise that rejects, to reject it. */
+  @property({ attribute: false }) accept: (text: string) => void | Promise<void> = () => {};
   /** Why the text was not applied, or an empty string. */
   @state() problem = "";
+  /** Whether `accept` has yet to finish. */
+  @state() isPending = false;
   @state() private text = "";
   /** Whether the text is the user's. The value does not replace it until the field loses the focus. */
   private isEditing = false;
@@ -37,13 +39,15 @@ export class TextField extends LitElement {
   }
 
   protected override updated(changed: PropertyValues): void {
-    if (changed.get("problem") !== undefined) this.dispatchEvent(new Event("validity", { bubbles: true }));
+    const hasChanged = changed.get("problem") !== undefined || changed.get("isPending") !== undefined;
+    if (hasChanged) this.dispatchEvent(new Event("validity", { bubbles: true }));
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     clearTimeout(this.pause);
-    if (this.problem !== "") document.querySelector("placement-calculator")?.dispatchEvent(new Event("validity"));
+    if (this.problem !== "" || this.isPending)
+      document.querySelector("placement-calculator")?.dispatchEvent(new Event("validity"));
   }
 
   /** Replaces the text with the value. */
@@ -52,6 +56,7 @@ export class TextField extends LitElement {
     this.pause = undefined;
     this.text = this.value;
     this.problem = "";
+    this.isPending = false;
     this.isEditing = false;
   }
 
@@ -62,6 +67,7 @@ export class TextField extends LitElement {
         ? html`<textarea
             id=${id}
             rows="2"
+            autocomplete="off"
             spellcheck="false"
             placeholder=${this.placeholder}
             .value=${live(this.text)}
@@ -88,24 +94,31 @@ export class TextField extends LitElement {
     this.text = (target as HTMLInputElement).value;
     this.isEditing = true;
     clearTimeout(this.pause);
-    this.pause = setTimeout(() => this.flush(), PAUSE);
+    this.pause = setTimeout(() => void this.flush(), PAUSE);
   }
 
   private left(): void {
-    this.flush();
+    void this.flush();
     this.isEditing = false;
   }
 
   /** Applies text that is waiting for the pause. */
-  private flush(): void {
+  private async flush(): Promise<void> {
     if (this.pause === undefined) return;
     clearTimeout(this.pause);
     this.pause = undefined;
+    const { text } = this;
+    let problem = "";
     try {
-      this.accept(this.text);
-      this.problem = "";
+      const applied = this.accept(text);
+      this.isPending = applied instanceof Promise;
+      if (this.isPending) await applied;
     } catch (fault) {
-      this.problem = messageOf(fault);
+      problem = messageOf(fault);
     }
+    // Newer text has its own result.
+    if (this.text !== text && this.isEditing) return;
+    this.problem = problem;
+    this.isPending = false;
   }
 }
