@@ -17,7 +17,7 @@ let isBusy = false;
 function show(text, placed) {
   status.value = text;
   diagram.assignment = placed;
-  const shown = [...(placed?.notes ?? []), ...(placed?.warnings ?? [])].filter(
+  const shown = [...(placed?.notes ?? []), ...(placed?.findings ?? [])].filter(
     ({ code }) => code !== "NO_ISOLATED_PARTITION",
   );
   button.disabled = !placed || !loaded?.isLive || shown.some(({ code }) => /TOPIC_EXISTS|CREATION_REJECTED/.test(code));

@@ -412,7 +412,7 @@ codes! {
 
 impl FindingCode {
     /// Returns whether a note with this code means that a result may be wrong. Any other note only gives context.
-    pub(super) const fn casts_doubt(self) -> bool {
+    pub(crate) const fn casts_doubt(self) -> bool {
         matches!(
             self,
             Self::BrokerErrors

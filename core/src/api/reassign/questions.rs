@@ -28,7 +28,10 @@ impl ClusterModel<'_> {
         }
         if let Some(question) = question {
             let brokers = plan_totals(&[], self.current()?).brokers;
-            planned = Reassigned { findings: [question].into(), brokers, ..Reassigned::default() };
+            let mut findings = planned.findings;
+            findings.retain(|it| it.code.casts_doubt());
+            findings.push(question);
+            planned = Reassigned { findings, brokers, ..Reassigned::default() };
         }
         planned.counts = Counts::ordered(&mut planned.findings);
         planned.verdict = planned.counts.verdict();

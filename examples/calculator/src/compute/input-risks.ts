@@ -1,5 +1,5 @@
 // The risks that come from the loaded inputs: conflicts, skipped lines, and signs of missing topics.
-import type { Cluster, Finding, NoteCode } from "podstripe";
+import type { Cluster, Finding, FindingCode } from "podstripe";
 import type { Risk } from "podstripe-elements/data";
 import type { Source } from "../state/state.js";
 import { cached } from "./cache.js";
@@ -9,7 +9,7 @@ import { isRedacted } from "./redaction.js";
 import { auditOf } from "./reports.js";
 
 /** The notes that mean that an input does not count in full. */
-const DOUBTS: readonly NoteCode[] = ["INPUTS_CONFLICT", "RULE_REPLACED", "LINES_SKIPPED"];
+const DOUBTS: readonly FindingCode[] = ["INPUTS_CONFLICT", "RULE_REPLACED", "LINES_SKIPPED"];
 
 const DISKS_ASSUMED =
   "where no input shows a disk's size, each log directory has the size that you entered, and holds only the loaded replicas";
@@ -24,7 +24,7 @@ export async function risksOfInputs(source: Source): Promise<Risk[]> {
   if (source.diskBytes !== null) risks.push({ kind: "info", text: DISKS_ASSUMED });
   if (isRedacted(source)) risks.push({ kind: "info", text: REDACTED });
   const warn = (text: string): void => void risks.push({ kind: "warning", text });
-  for (const { code, message } of auditOf(cluster)?.notes ?? []) if (code === "INPUTS_CONFLICT") warn(message);
+  for (const { code, message } of auditOf(cluster)?.findings ?? []) if (code === "INPUTS_CONFLICT") warn(message);
   if (outdated) warn(`the loaded settings are out of date, so the published rule is used: ${outdated}`);
   for (const { code, message } of notes) {
     if (!DOUBTS.includes(code)) risks.push({ kind: "note", text: message });
@@ -45,7 +45,7 @@ export async function risksOfInputs(source: Source): Promise<Risk[]> {
 const omissionsOf = cached(1, (cluster: Cluster): Risk[] => {
   const [broker] = cluster.brokers;
   if (!broker || !cluster.summary.partitions) return [];
-  const { findings } = cluster.drain([broker.id], { maxMoves: 1, rackAware: false });
+  const { findings } = cluster.drain([broker.id], { maxMoves: 1, rackAware: false, rules: [] });
   const isOmission = ({ code }: Finding): boolean => code === "PARTIAL_VIEW";
   return findings.filter(isOmission).map(({ message }) => ({ kind: "warning", text: message }));
 });

@@ -33,6 +33,12 @@ const PHRASES: readonly (readonly [written: string | RegExp, shown: string])[] =
   ["set exempt.internal if", "keep Kafka's internal topics out of the pod if"],
   ["add it to the option retiring and", "retire it and"],
   [/give its voters \(voters: .*?\) or the output/g, "load the output"],
+  [
+    "list new ones in newBrokers, and drained ones in the option retiring",
+    'select a drained one too, or add the change "Rebalance" first to use a new one',
+  ],
+  ["give a canary interval of 0", "add the text canary-interval = 0 as an input"],
+  ["or set allowFewerReplicas", "or pass --allow-fewer-replicas"],
   ["a planned broker with addBrokers", 'it with "Add brokers" in an earlier change'],
   ["with allowProtectedGrowth", "with podstripe place --allow-protected-growth"],
   ["balanceLeaders with brokerIds", "podstripe balance-leaders --broker-list"],

@@ -44,13 +44,14 @@ const option = (name: string, value: string): string => `--${name}${value.starts
 
 /** Returns undefined if kafka-topics cannot express the placement, as when a topic has mixed replication factors. */
 export function topicsCommands(placement: Placement): string | undefined {
+  // The command has the configs, and the page has asked about any error.
   const commandOf = ({ name, startPartition, replicas, configs = {} }: PlacedTopic): string =>
     [
       `kafka-topics.sh ${SERVER} ${startPartition === 0 ? "--create" : "--alter"}`,
       option("topic", name),
       ...(startPartition === 0 ? [] : [`--partitions ${startPartition + replicas.length}`]),
       ...Object.entries(configs).map(([key, value]) => option("config", `${key}=${value}`)),
-      option("replica-assignment", toReplicaAssignment(placement, name)),
+      option("replica-assignment", toReplicaAssignment(placement, name, { allowErrors: true })),
     ].join(" ");
   try {
     return `${(placement.topics as PlacedTopic[]).map(commandOf).join(" &&\n")}\n`;

@@ -29,11 +29,11 @@ export const rackOption = (cluster: Cluster): { rackAware?: false } =>
   ignoresRacks(cluster) ? { rackAware: false } : {};
 
 /** Returns the step of a planner, which `plan` calls with the options about racks. */
-export function planned(start: Cluster, plan: (options: { requireRacks: true }) => Reassigned): Step {
+export function planned(start: Cluster, plan: (options: { rackAware?: false }) => Reassigned): Step {
   const { partitions } = start.summary;
   if (partitions === null) throw new Incomplete("Load the cluster's topics first.");
   if (partitions === 0) return { start, after: start };
-  const result = plan({ requireRacks: true, ...rackOption(start) });
+  const result = plan(rackOption(start));
   if (result.plan.partitions.length > 0) {
     const moves = { plan: result.plan, rollback: result.rollback };
     return { start, after: start.after(result), result, plan: result, moves };

@@ -11,13 +11,13 @@ export function createStep(before: Cluster, change: ChangeOf<"create">): Step {
     return { name: name.trim(), partitions, replicationFactor, expectedBytes: bytes, configs: configsOf(configs) };
   });
   const options = { balance, seed: seedOf(change) };
-  return placed(before, before.place(requested, { ...options, requireRacks: true, ...rackOption(before) }));
+  return placed(before, before.place(requested, { ...options, ...rackOption(before) }));
 }
 
 export function growStep(before: Cluster, change: ChangeOf<"grow">): Step {
   const { topic, partitions, balance } = change;
   if (topic === "") throw new Incomplete("Enter one of the cluster's topics.");
-  const options = { balance, seed: seedOf(change), requireRacks: true, ...rackOption(before) };
+  const options = { balance, seed: seedOf(change), ...rackOption(before) };
   return placed(before, before.addPartitions(topic, partitions, options));
 }
 

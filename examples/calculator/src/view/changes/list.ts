@@ -89,6 +89,7 @@ function status(step: StepView | undefined): unknown {
   // The title already says which plan it is, and the list of risks has what needs attention.
   const outcome = made.headline
     ?.replace(/^(plan to|placement of) [^:]*: |; (needs attention: .*|no warnings)/g, "")
+    .replace(/(?<=\d (error|warning)s?) \(.*/, "")
     .replace(/\d+ problems? that causes? .*/, "see the risks");
   return html`<p class="status faint">${capitalized(outcome ?? "no replica moves")}</p>`;
 }
