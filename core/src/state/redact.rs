@@ -85,6 +85,8 @@ impl Snapshot {
 impl ClusterFacts<'_> {
     /// Replaces the names as [`Snapshot::redacted`] describes.
     pub(crate) fn redact(&mut self) {
+        self.detect_vendor();
+        self.other_notes = Vec::from_iter(self.vendor_note().cloned());
         // Lists every field, so that a new one does not compile until it is considered here.
         let Snapshot {
             cluster_id,
@@ -126,7 +128,7 @@ impl ClusterFacts<'_> {
             (published.rules, published.by, published.at) = (renamed(&published.rules), None, None);
             published.problem = published.problem.as_ref().map(|_| "the reason is left out".into());
         }
-        (self.listing, self.notes, self.other_notes) = (None, self.notes.only_topic_filter(), Vec::new());
+        (self.listing, self.notes) = (None, self.notes.only_topic_filter());
         *cluster_id = None;
         kafka_version.take_if(|version| !is_anonymous(version));
         for disk in disks {

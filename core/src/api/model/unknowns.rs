@@ -208,6 +208,11 @@ impl ClusterModel<'_> {
         let mut notes = self.notes_on(parts);
         notes.retain(|note| match note.code {
             FindingCode::RuleUnknown => !self.keeps_brokers(rows),
+            // A new partition has no availability to lose.
+            FindingCode::NotKafka => {
+                let topics = Topics::named_in(rows, self.topics());
+                rows.iter().any(|row| located(&topics, row).is_some())
+            }
             FindingCode::PartialView if lacks_only_configs => {
                 Topics::named_in(rows, self.topics()).values().any(|topic| topic.configs.is_none())
             }

@@ -328,7 +328,7 @@ fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, E
     if let Some(settings) = object.get("settings")? {
         facts.snapshot.settings = settings_from(&settings)?;
     }
-    facts.other_notes = notes_of_result(value, &[FindingCode::RuleUnknown]);
+    facts.other_notes = notes_of_result(value, &[FindingCode::RuleUnknown, FindingCode::NotKafka]);
     let format = if facts.has(Part::Topics) { Format::State } else { Format::Brokers };
     let mut input = Input::of_facts(format, facts);
     if shape == Shape::Parsed {

@@ -64,6 +64,7 @@ impl Input {
         let facts = &mut self.facts;
         find_rule_topic(facts);
         facts.apply_configs();
+        facts.detect_vendor();
         if facts.has(Part::Topics) {
             facts.note_unused_configs();
         }

@@ -61,6 +61,10 @@ impl Response {
             Some(part) => facts.notes.of(part).append(&mut notes),
             None => facts.other_notes = notes,
         }
+        let release = field.value().at("clusterInfo").and_then(|cluster| cluster.text_at("kafkaVersion"));
+        if release.is_some_and(|release| release.contains("Redpanda")) {
+            facts.note_redpanda();
+        }
         Ok(facts)
     }
 }

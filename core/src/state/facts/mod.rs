@@ -11,6 +11,7 @@ mod merge;
 mod pages;
 mod resolve;
 mod types;
+mod vendor;
 
 pub(crate) use configs::Configs;
 pub(crate) use coverage::Coverage;

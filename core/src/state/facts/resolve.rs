@@ -45,6 +45,7 @@ impl ClusterFacts<'_> {
             self.add_stopped();
         }
         self.apply_configs();
+        self.detect_vendor();
         self.note_unread_configs();
         self.note_unused_configs();
         self.adopt_published();
