@@ -16,6 +16,8 @@ import podstripe as library
 BROKERS, DESCRIBE, LOG_DIRS = KAFKA / "list-endpoints.txt", KAFKA / "describe.txt", KAFKA / "log-dirs.txt"
 PODS = DATA / "plan-costs" / "pods.json"
 CLUSTER = ("--brokers", BROKERS, "--pods", PODS, "--current", DESCRIBE)
+ALL_TOPICS = ("--topic", "orders", "--topic", "pay-ments.v1")
+"""The example cluster has no `__consumer_offsets`, so a drain warns unless its topics are named."""
 RULE = ("--canary-name", "canary", "--canary-interval", 5)
 ISOLATE = ("isolate", *CLUSTER, *RULE)
 FOUR = ("change-replication-factor", *CLUSTER, *RULE, "--replication-factor", 4)
@@ -123,7 +125,8 @@ def test_nothing_to_change() -> None:
 
 
 def test_what_a_limit_leaves_is_counted() -> None:
-    ended = podstripe("drain", "--brokers", BROKERS, "--current", DESCRIBE, "--broker-list", 0, "--max-moves", 1)
+    files = ("--brokers", BROKERS, "--current", DESCRIBE)
+    ended = podstripe("drain", *files, *ALL_TOPICS, "--broker-list", 0, "--max-moves", 1)
     assert ended.code == 0
     assert ended.out.startswith(
         "plan to drain broker 0: 1 partition changes; a limit leaves 3 for another plan; no warnings\n"
@@ -191,5 +194,5 @@ def test_topics_by_a_pattern() -> None:
 
 def test_an_emptied_broker_is_no_skew() -> None:
     files = ("--brokers", KAFKA / "list-endpoints.txt", "--current", KAFKA / "describe.txt")
-    ended = podstripe("drain", *files, "--broker-list", 0, "--reassignment-json")
+    ended = podstripe("drain", *files, *ALL_TOPICS, "--broker-list", 0, "--reassignment-json")
     assert ended.code == 0 and all(line.startswith("podstripe: to ") for line in ended.err.splitlines())

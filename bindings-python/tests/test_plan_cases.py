@@ -23,6 +23,11 @@ def case(number):
     return {name: folder / file for name, file in FILES.items() if (folder / file).exists()}
 
 
+def topics(number):
+    """A drain warns about a listing without `__consumer_offsets`, unless the topics are named."""
+    return [topic.name for topic in podstripe.parse(case(number)["current"]).topics]
+
+
 def command(number, words):
     files = [f"--{name.replace('_', '-')}={path}" for name, path in case(number).items()]
     return subprocess.run([sys.executable, "-m", "podstripe", *words.split(), *files], capture_output=True, text=True)
@@ -41,7 +46,7 @@ def codes(result):
 
 
 def test_drain_prefers_the_empty_disk_to_the_low_count():
-    planned = podstripe.drain(**case(1), broker_ids=[1])
+    planned = podstripe.drain(**case(1), broker_ids=[1], topics=topics(1))
     assert (rows(planned), planned.verdict, planned.notes) == ({"big-0": (3,)}, "fine", ())
     assert [disk.percent_after for disk in planned.disks] == ["0", "80", "40.2"]
 
@@ -62,8 +67,9 @@ def test_a_plan_that_does_not_fit_fails_even_if_only_the_plan_is_printed(words):
 
 
 def test_findings_carry_their_advice_if_only_the_plan_is_printed():
-    [cause] = podstripe.drain(**case(5), broker_ids=[3]).causes
-    line = command(5, "drain --broker-list 3 --reassignment-json").stderr.splitlines()[0]
+    [cause] = podstripe.drain(**case(5), broker_ids=[3], topics=topics(5)).causes
+    named = " ".join(f"--topic {name}" for name in topics(5))
+    line = command(5, f"drain --broker-list 3 {named} --reassignment-json").stderr.splitlines()[0]
     assert line.startswith("podstripe: warning RACKS_NARROW: ") and line.endswith(f"; {cause.advice}")
 
 
@@ -152,7 +158,7 @@ def test_demotion_copies_nothing():
 
 
 def test_every_call_that_makes_or_costs_a_plan_warns_as_validate_does():
-    drained = podstripe.drain(**case(5), broker_ids=[3])
+    drained = podstripe.drain(**case(5), broker_ids=[3], topics=topics(5))
     expected = podstripe.validate(**case(5), plan=drained).findings
     assert [finding.code for finding in expected] == ["RACKS_NARROW"]
     assert drained.findings[:1] == podstripe.impact(**case(5), plan=drained).findings == expected

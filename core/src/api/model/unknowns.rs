@@ -8,7 +8,7 @@ use crate::{
     error::{Error, are, listed, named},
     reassign::Limits,
     state::{
-        Coverage, Fact, Leader, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal,
+        Coverage, Fact, Leader, NO_SIZES, Origin, PROBE_TOPIC, Part, Row, ids_where, is_internal,
         is_stopped_in_unknown_rack, missing,
     },
     value::brief,
@@ -175,7 +175,7 @@ impl ClusterModel<'_> {
         let mut notes = self.notes_on(parts);
         for note in &mut notes {
             if needs == Needs::AllTopics && note.code == FindingCode::TopicsFiltered {
-                note.code = FindingCode::PartialView;
+                *note = Finding::note(FindingCode::PartialView, &note.message);
             }
         }
         let is_unstated =
@@ -196,6 +196,13 @@ impl ClusterModel<'_> {
                 listed(unlisted.iter().map(|name| brief(name)))
             );
             notes.push(Finding::note(FindingCode::ListingMayBePartial, message));
+        } else if self.scope.topics == Origin::Text
+            && self.topic("__consumer_offsets").is_none()
+            && self.notes.partial_view().is_none()
+        {
+            let message = "the listing lacks __consumer_offsets, so it looks filtered; list all topics, including internal \
+                           ones; if the cluster has no such topic, use a snapshot of it or the output of kcat -L";
+            notes.push(Finding::note(FindingCode::PartialView, message));
         }
         notes
     }

@@ -68,10 +68,11 @@ fn the_quorum_is_read_from_either_output() {
 fn configs_and_the_quorum_settle_a_rollout_in_any_order() {
     let broker = configs("Default configs for brokers in the cluster", 1);
     let topic = configs("Dynamic configs for topic t", 2);
-    let session = format!("$ kafka-configs.sh\n{broker}{TOPICS}{STATUS}{topic}");
+    let topics = TOPICS.replace("Topic: t", "Topic: __consumer_offsets") + TOPICS;
+    let session = format!("$ kafka-configs.sh\n{broker}{topics}{STATUS}{topic}");
     for (inputs, steps) in [
-        (vec![TOPICS, &broker, &STATUS.replace("[1,2,3]", "[9]")], 2),
-        (vec![&topic, &broker, STATUS, TOPICS], 3),
+        (vec![topics.as_str(), &broker, &STATUS.replace("[1,2,3]", "[9]")], 2),
+        (vec![&topic, &broker, STATUS, &topics], 3),
         (vec![&session], 3),
     ] {
         let model = ClusterModel::load(["1,2,3"].into_iter().chain(inputs)).unwrap();
