@@ -79,7 +79,10 @@ BAD = {
     "one side": ((DESCRIBE,), "Missing argument 'AFTER'"),
     "standard input twice": (("-", "-"), "only one of the files can be standard input (-)"),
     "brokers": ((DESCRIBE, BROKERS), "list-endpoints.txt: the input contains brokers; expected"),
-    "two plans": ((DESCRIBE, GENERATE), 'select one with half "current" or "proposed" (--half)'),
+    "two plans": (
+        (KAFKA / "describe-under-min-isr.txt", GENERATE),
+        'select one with half "current" or "proposed" (--half)',
+    ),
     "no text of ours": ((KAFKA / "README.md", DESCRIBE), "README.md: this is an unrecognized format"),
     "a missing file": ((DESCRIBE, "missing"), "podstripe: missing: No such file or directory"),
 }

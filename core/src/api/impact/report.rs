@@ -19,11 +19,7 @@ use crate::{
             cluster::ClusterModel,
             options::{DISK_PERCENT, FLAG, IDS, Kind, Options, RATE, Reading, options},
         },
-        request::{
-            declared::Signature,
-            inputs::{half_from, plan_or_nothing},
-            parts,
-        },
+        request::{declared::Signature, inputs::plan_or_nothing, parts},
     },
     cluster::BrokerId,
     error::{Error, ErrorCode},
@@ -85,10 +81,10 @@ pub(crate) struct GivenPlan {
 }
 
 impl Options for GivenPlan {
-    fn read(Reading { object, notes, .. }: &mut Reading<'_>) -> Result<Self, Error> {
-        let field = object.required("plan", "a plan")?;
+    fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
+        let field = reading.object.required("plan", "a plan")?;
         Ok(Self {
-            plan: plan_or_nothing(&field, half_from(object)?, notes, Readers::ALL)?,
+            plan: plan_or_nothing(&field, reading.half()?, &mut reading.notes, Readers::ALL)?,
             has_rows: matches!(field.value(), Value::Map(_)),
         })
     }

@@ -9,14 +9,14 @@ use crate::{
     api::request::{
         broker_set::Failing,
         declared::Signature,
-        inputs::{details_of_input, half_from, ids_from_input, plan_from_input, positive},
+        inputs::{details_of_input, half_beside, ids_from_input, plan_from_input, positive},
         what_if::what_if_from,
     },
     cluster::BrokerId,
     error::{Error, ErrorCode},
     findings::Finding,
-    formats::names_from,
-    state::{PlacementDetails, Plan},
+    formats::{Half, names_from},
+    state::{ClusterState, PlacementDetails, Plan},
     value::{Field, Object, Value},
 };
 
@@ -25,6 +25,13 @@ pub(crate) struct Reading<'r> {
     pub(crate) object: Object<'r>,
     pub(crate) model: &'r ClusterModel<'r>,
     pub(crate) notes: Vec<Finding>,
+}
+
+impl Reading<'_> {
+    /// Returns which half of the output of `--generate` is the plan.
+    pub(crate) fn half(&self) -> Result<Option<Half>, Error> {
+        half_beside(&self.object, "plan", &|| self.model.topics().map(ClusterState::rows).unwrap_or_default())
+    }
 }
 
 /// Arguments of a report that are read from a request.
@@ -45,9 +52,9 @@ impl<A: Options, B: Options> Options for (A, B) {
 }
 
 impl Options for Option<Plan> {
-    fn read(Reading { object, notes, .. }: &mut Reading<'_>) -> Result<Self, Error> {
-        let half = half_from(object)?;
-        object.get("plan")?.map(|plan| plan_from_input(&plan, half, notes)).transpose()
+    fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
+        let half = reading.half()?;
+        reading.object.get("plan")?.map(|plan| plan_from_input(&plan, half, &mut reading.notes)).transpose()
     }
 }
 

@@ -8,7 +8,7 @@ use crate::{
         model::cluster::ClusterModel,
         request::{
             declared::{Declared, Signature, fields},
-            inputs::{StateOrPlan, assignment_from, half_from},
+            inputs::{StateOrPlan, assignment_from, half_beside},
         },
     },
     cluster::Broker,
@@ -105,7 +105,8 @@ impl DiffRequest {
             } else {
                 read("before", "an assignment", Some(Half::Current))?
             };
-            let (after, later) = read("after", "an assignment or a plan", half_from(&object)?)?;
+            let half = half_beside(&object, "after", &|| before.rows())?;
+            let (after, later) = read("after", "an assignment or a plan", half)?;
             notes.splice(..0, base.notes.collect(&[Part::Topics]).into_iter().filter(|_| is_own));
             let model = ClusterModel::default().with_arguments(&object)?;
             notes.extend(model.notes_on(&[Part::Brokers]));

@@ -13,11 +13,12 @@ use crate::{
     execute::{RuleLog, SavedPlan},
     findings::Finding,
     formats::{
-        Half, Hints, Readers, SAVED_PLAN, goal_from, origin_from, own_json, parse_broker_list,
-        parse_topics_to_move, part_of_result, placement_details_from, plan_from, read_input, reject_empty,
-        topic_name, topics_to_move_from,
+        Content, GenerateOutput, Half, Hints, Readers, SAVED_PLAN, goal_from, origin_from, own_json,
+        parse_broker_list, parse_topics_to_move, part_of_result, placement_details_from, plan_from,
+        read_input, reject_empty, topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
+    sorted_map::SortedMap,
     state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, PlanGoal, Row},
     value::{Field, Object, Top, Value},
 };
@@ -43,6 +44,34 @@ impl StateOrPlan {
 /// Reads `half`, which selects a plan in the output of `--generate`.
 pub(crate) fn half_from(object: &Object<'_>) -> Result<Option<Half>, Error> {
     object.optional_choice("half", &[("current", Half::Current), ("proposed", Half::Proposed)])
+}
+
+/// Like [`half_from`], but selects the proposed plan by default if the current half is already in effect.
+pub(crate) fn half_beside<'r>(
+    object: &Object<'_>,
+    name: &'static str,
+    current: &dyn Fn() -> Vec<Row<'r>>,
+) -> Result<Option<Half>, Error> {
+    let half = half_from(object)?;
+    let has_two =
+        |it: &Field<'_>| matches!(it.value(), Value::Text(text) if text.contains("Proposed partition"));
+    let Some(field) = object.get(name)?.filter(|it| half.is_none() && has_two(it)) else { return Ok(half) };
+    Ok(match read_input(&field, Hints::default())?.other {
+        Some(Content::Plans(GenerateOutput { current: Some(before), proposed: Some(_) })) => {
+            is_in_effect(&before.rows(), &current()).then_some(Half::Proposed)
+        }
+        _ => None,
+    })
+}
+
+pub(crate) fn replicas_by_partition<'r>(rows: &[Row<'r>]) -> SortedMap<(&'r str, i32), &'r [BrokerId]> {
+    rows.iter().map(|row| ((row.topic, row.partition), row.replicas)).collect()
+}
+
+/// Returns whether each partition of a plan already has its replicas.
+pub(crate) fn is_in_effect(plan: &[Row<'_>], current: &[Row<'_>]) -> bool {
+    let current = replicas_by_partition(current);
+    plan.iter().all(|row| current.get(&(row.topic, row.partition)) == Some(&row.replicas))
 }
 
 fn has_items(list: Option<&Value>) -> bool {

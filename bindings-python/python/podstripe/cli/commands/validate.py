@@ -42,6 +42,7 @@ def validate(
     cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), "validate")
     check = partial(cluster.validate, moves, half=half, max_disk_percent=max_disk_percent)
     checked = check()
-    file = str(plan) if plan is not None and half is None and plan.is_file() else None
+    is_one_plan = half is None and "Proposed partition" not in str(moves)
+    file = str(plan) if plan is not None and is_one_plan and plan.is_file() else None
     server = options.source.bootstrap_server
     return Result(checked, lambda page: write_validation(page, checked, check(for_apply=True), cluster, file, server))
