@@ -95,6 +95,8 @@ pub fn parse_describe(source: &str, text: &str, notes: &mut Vec<Finding>) -> Res
     }
     let mut state = topics.finish()?;
     for topic in &mut state.topics {
+        // No topic has 0 partitions: the source could not show them.
+        topic.partition_count.take_if(|count| *count == 0 && topic.partitions.is_empty());
         // Without a line of its own, the topic was listed for the state of some of its partitions.
         topic.partial = topic.partition_count.is_none();
     }

@@ -20,10 +20,13 @@ use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, listed},
     findings::{Finding, FindingCode},
-    formats::text::{BrokerLines, Line, Skipped, Topics, kcat_notes, no_such_line, state_notes},
+    formats::{
+        records::denies_topic,
+        text::{BrokerLines, Line, Skipped, Topics, kcat_notes, no_such_line, state_notes},
+    },
     limits::MAX_TEXT_BYTES,
     state::{ClusterState, Leader, PartitionState},
-    value::{brief, checked_text},
+    value::{Value, brief, checked_text},
 };
 
 /// A number of things that a line says will follow.
@@ -88,7 +91,9 @@ pub fn parse_kcat_text(
         } else if let Some(rest) = line.text.strip_prefix("topic \"") {
             end_topic(current.take())?;
             let (name, count, fault) = read_topic(&line, rest)?;
-            topics.described(&line, name, "given")?.partition_count = Some(count);
+            let topic = topics.described(&line, name, "given")?;
+            topic.partial = count == 0 && !fault.is_some_and(|it| denies_topic(&Value::Text(it.into())));
+            topic.partition_count = (!topic.partial).then_some(count);
             current = Some((name, Announced { line, what: "partitions", count }, 0));
             line_fault = fault;
         } else if let Some(rest) = line.text.strip_prefix("broker ") {

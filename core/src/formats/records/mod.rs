@@ -74,4 +74,4 @@ pub(crate) use rules::{canary_from, canary_rules, exempting, exemptions_from, ru
 pub(crate) use settings::settings_from;
 pub(super) use tool_log_dirs::ToolLogDirs;
 pub(crate) use topics::state_from;
-pub(super) use topics::{FieldNames, console_topics_from, topics_from};
+pub(super) use topics::{FieldNames, console_topics_from, denies_topic, topics_from};

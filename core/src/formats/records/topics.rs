@@ -206,7 +206,10 @@ impl Shown {
             if self.count == 0 {
                 // An error of ours, and of some clients, is an object.
                 let code = error.open_object("").and_then(|error| error.get("code")).ok().flatten();
-                self.first = format!("{}: {}", label(), code.unwrap_or(error).value());
+                self.first = match code.unwrap_or(error).value() {
+                    Value::Text(text) => format!("{}: {}", label(), quoted(text)),
+                    other => format!("{}: {other}", label()),
+                };
             }
             self.count += 1;
         }
@@ -325,11 +328,13 @@ impl Reader {
             }
             topic.partitions.push(self.partition(&object, id, &shape)?);
         }
-        // Any error but UNKNOWN_TOPIC_OR_PARTITION means that the topic may exist.
-        let is_failure =
-            |code: Field<'_>| matches!(code.value(), Value::Int(code) if *code != 0 && *code != 3);
-        topic.partial |=
-            topic.partitions.is_empty() && in_turn(&object, client_names::ERROR)?.is_some_and(is_failure);
+        if topic.partitions.is_empty() {
+            // Every topic has a partition, but a program may describe one that it has yet to create.
+            let is_listing = self.names.strict || self.names.may_only_name;
+            let error = in_turn(&object, client_names::ERROR)?.filter(|error| !error.value().is_int(0));
+            topic.partial |= error.map_or(is_listing, |error| !denies_topic(error.value()));
+            topic.partition_count.take_if(|count| *count == 0 && topic.partial);
+        }
         topic.partitions.order_by_key(|partition| partition.partition);
         let mut same_id = topic.partitions.chunk_by(|left, right| left.partition == right.partition);
         if let Some([PartitionState { partition, .. }, ..]) = same_id.find(|same| same.len() > 1) {
@@ -394,6 +399,14 @@ impl Reader {
             });
         }
         Ok(Some(ids))
+    }
+}
+
+/// Returns whether an error is `UNKNOWN_TOPIC_OR_PARTITION`. After any other, the topic may exist.
+pub(crate) fn denies_topic(error: &Value) -> bool {
+    match error.at("code").unwrap_or(error) {
+        Value::Text(text) => text.to_ascii_lowercase().replace([' ', '_'], "").contains("unknowntopicorpart"),
+        code => code.is_int(3),
     }
 }
 
