@@ -40,6 +40,8 @@ impl QuorumReader {
     pub(super) fn read(&mut self, line: &Line<'_>) -> Result<bool, Error> {
         if line.text.starts_with("NodeId") || line.text.starts_with("ReplicaId") {
             self.lag_column = line.text.split_whitespace().position(|heading| heading == "Lag");
+            // The later of two runs counts.
+            self.rows.retain(|_| self.lag_column.is_none());
             return Ok(self.lag_column.is_some());
         }
         self.lag_column =

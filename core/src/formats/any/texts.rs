@@ -165,7 +165,8 @@ fn with_supplement(
 
 /// Reads a text that has the outputs of several tools. Returns `None` for any other.
 fn with_outputs(source: &str, text: &str, hints: Hints) -> Result<Option<Input>, Error> {
-    let outputs = outputs(text);
+    let outputs =
+        outputs(text, |json| Format::of(json).or_else(|| Response::may_be_in(json).then_some(Format::State)));
     if outputs.is_empty() {
         return Ok(None);
     }

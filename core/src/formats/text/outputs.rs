@@ -1,19 +1,19 @@
-//! The outputs of several tools in one text, such as the copy of a terminal.
+//! The outputs of several tools, or of several runs of one, in one text, such as the copy of a terminal.
 //!
 //! ```text
 //! $ kafka-cluster.sh list-endpoints ...           a prompt belongs to no output
 //! ID         HOST      PORT       RACK  ...       a line that only one tool prints begins an output,
-//! 0          10.0.0.1  9092       a     ...       unless the one before is of the same kind
+//! 0          10.0.0.1  9092       a     ...       unless it continues one of the same kind
 //! $ kafka-topics.sh --describe ...
 //! Topic: orders ...
 //! ```
 //!
 //! JSON belongs to the heading above it, if that announces any; otherwise it is an output of its own.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
 use super::{
-    detect::of_line,
+    detect::{of_line, rpk_brokers_heading},
     format::Format,
     json_pieces::{Piece, json_pieces},
 };
@@ -41,8 +41,23 @@ impl Output {
     }
 }
 
-/// The outputs in a text of more than one kind. None for every other text.
-pub(crate) fn outputs(text: &str) -> Vec<Output> {
+/// Returns what an output has only once, so that its repetition begins the next run of the tool.
+fn mark_of(line: &str, format: Format) -> Option<&str> {
+    let mut words = line.split_whitespace();
+    match format {
+        Format::Describe if line.contains("PartitionCount:") => {
+            line.strip_prefix("Topic:")?.split_whitespace().next()
+        }
+        Format::InFlight => Some(""),
+        Format::ApiVersions => line.split(" rack: ").next(),
+        Format::Kcat | Format::ListEndpoints | Format::LogDirs | Format::RpkClusterInfo => words.next(),
+        _ => None,
+    }
+}
+
+/// The outputs in a text that has more than one. None for every other text. `of_json` detects a piece of JSON.
+pub(crate) fn outputs(text: &str, of_json: fn(&str) -> Option<Format>) -> Vec<Output> {
+    let has_rpk = text.contains("CLUSTER") && text.lines().any(|line| rpk_brokers_heading(line).is_some());
     let (json, others) = json_pieces(Piece { line: 1, text });
     let mut pieces: Vec<(Piece<'_>, bool)> = json
         .into_iter()
@@ -53,33 +68,50 @@ pub(crate) fn outputs(text: &str) -> Vec<Output> {
     let mut found: Vec<Output> = Vec::new();
     // Whether the JSON of the last heading is still to come.
     let mut announces_json = false;
-    let mut stray = None;
+    let (mut stray, mut marks, mut has_prompt) = (None, BTreeSet::new(), false);
     for (Piece { line: first, text }, is_json) in pieces {
         let last = first + i64::try_from(text.lines().count()).unwrap_or(1) - 1;
         let format = match is_json {
             true if announces_json => None,
-            true => Format::of(text),
-            false => of_line(text.trim_start()),
+            true => of_json(text),
+            false if has_rpk && text.trim() == "CLUSTER" => Some(Format::RpkClusterInfo),
+            false => {
+                of_line(text.trim_start()).or(text.contains("get /brokers/").then_some(Format::ZooKeeper))
+            }
         };
+        let mark = format.filter(|_| !is_json).and_then(|format| mark_of(text.trim(), format));
+        let is_next_run = match format {
+            Some(Format::State | Format::Brokers | Format::KcatJson | Format::LogDirs) if is_json => true,
+            Some(Format::CruiseControlState | Format::TopicctlPartitions) => true,
+            // A filter such as `--under-replicated-partitions` prints only the lines of partitions.
+            Some(Format::Describe) if mark.is_none() => has_prompt,
+            _ => mark.is_some_and(|mark| marks.contains(mark)),
+        };
+        has_prompt = format.is_none() && (has_prompt || text.contains("kafka-topics") && is_prompt(text));
         if is_json {
             announces_json = false;
         } else if let Some(format) = format {
-            announces_json = matches!(format, Format::Generate | Format::Execute | Format::LogDirs);
+            announces_json =
+                matches!(format, Format::Generate | Format::Execute | Format::LogDirs | Format::ZooKeeper);
         }
         match (found.last_mut(), format) {
             // `--execute` prints a heading of `--generate` first.
             (Some(output), Some(Format::Execute)) if output.format == Format::Generate => {
                 *output = Output { format: Format::Execute, last, ..*output };
             }
-            (Some(output), format) if format.is_none_or(|format| format == output.format) => {
-                if !is_prompt(text) {
+            (Some(output), format) if !is_next_run && format.is_none_or(|format| format == output.format) => {
+                if format.is_some() || !is_prompt(text) {
                     output.last = last;
                 }
             }
             // The reader of the first output notes the lines before it as skipped.
-            (_, Some(format)) => found.push(Output { format, first: stray.take().unwrap_or(first), last }),
+            (_, Some(format)) => {
+                found.push(Output { format, first: stray.take().unwrap_or(first), last });
+                marks.clear();
+            }
             (_, None) => stray = stray.or((!is_prompt(text)).then_some(first)),
         }
+        marks.extend(mark);
     }
     if found.len() > 1 { found } else { Vec::new() }
 }

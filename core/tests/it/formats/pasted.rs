@@ -147,11 +147,12 @@ fn the_outputs_of_several_tools_are_read_as_one_cluster() {
 
 #[test]
 fn errors_in_one_of_several_outputs_name_the_line_of_the_whole_text() {
-    let text = terminal(&[("kcat -L", "kcat.txt"), ("kafka-topics --describe", "describe.txt")]);
+    let text = terminal(&[("kafka-topics --describe", "describe.txt"), ("cat plan.json", "generate.txt")]);
     let error = parse(&ParseRequest::new(&text)).unwrap_err();
     assert_eq!(error.code(), ErrorCode::UnexpectedFormat);
-    let first = text.lines().position(|line| line.starts_with("Topic:")).unwrap() + 1;
+    let first = text.lines().position(|line| line.starts_with("Current")).unwrap() + 1;
     assert!(error.message().contains(&format!("line {first} begins")), "{}", error.message());
+    let text = terminal(&[("kcat -L", "kcat.txt"), ("kafka-topics --describe", "describe.txt")]);
     let text = text.replace("kafka-topics", "").replace("Partition: 0", "Partition: x");
     let wrong = text.lines().position(|line| line.contains("Partition: x")).unwrap() + 1;
     let error = parse(&ParseRequest::new(&text)).unwrap_err();

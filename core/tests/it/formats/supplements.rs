@@ -123,7 +123,7 @@ fn parts_that_are_not_used_are_named() {
             .contains(&FindingCode::LinesSkipped)
     );
     assert!(!codes(&format!("$ kafka-cluster.sh\n{endpoints}{TOPICS}")).contains(&FindingCode::LinesSkipped));
-    let read = parse_brokers("brokers", &format!("{endpoints}{TOPICS}{}", example("kcat.txt"))).unwrap();
+    let read = parse_brokers("brokers", &format!("{endpoints}{TOPICS}{}", example("generate.txt"))).unwrap();
     assert!(read.notes.last().unwrap().message.starts_with("only the brokers of this input were read"));
 }
 
