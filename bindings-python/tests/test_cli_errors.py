@@ -50,7 +50,7 @@ REFUSED_BY_THE_CORE = {
     "a replication factor of 0": ((*TOPIC, "--replication-factor", 0), "topic orders: Unable to replicate"),
     "too few brokers": ((*TOPIC, "--replication-factor", 7), "topic orders: Unable to replicate the partition 7"),
     "a name that Kafka refuses": ((*TOPIC, "--topic", "a b"), 'the topic name "a b" contains'),
-    "a name over two lines": ((*TOPIC, "--topic", "a\nb"), 'the topic name "a\\nb" contains'),
+    "a name over two lines": ((*TOPIC, "--topic", "a\nb"), 'the topic name "..." contains'),
     "a name twice": ((*TOPIC, "--topic", "orders"), 'duplicate topic name "orders" (--topic)'),
     "a canary pod without an interval": ((*TOPIC, "--canary-name", "canary"), "(--canary-interval)"),
     "a negative interval": (

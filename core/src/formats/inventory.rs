@@ -41,7 +41,8 @@ pub(super) fn parse_inventory(source: &str, table: Table<'_>) -> Result<ClusterF
         let [id, rack, pod, fenced, cordoned] =
             columns.map(|column| column.map(|at| cells.get(at).map_or("", String::as_str)));
         let id = id.unwrap_or_default();
-        let line = Line { source, number, text: id };
+        // A single cell in a wider table is a whole line, perhaps of another file.
+        let line = Line { source, number, text: if cells.len() == 1 && header.len() > 1 { id } else { "" } };
         // Spreadsheets may write a whole number with decimal places.
         let whole = [".0", ",0", ".00", ",00"].iter().find_map(|zeros| id.strip_suffix(zeros)).unwrap_or(id);
         let id = line.number("the broker's id", whole);
@@ -49,10 +50,10 @@ pub(super) fn parse_inventory(source: &str, table: Table<'_>) -> Result<ClusterF
         if is_comment || cells == header || cells.iter().all(String::is_empty) {
             continue;
         }
-        if let Some(extra) = cells.iter().skip(header.len()).find(|cell| !cell.is_empty()) {
+        if cells.iter().skip(header.len()).any(|cell| !cell.is_empty()) {
             return Err(line.error(
                 "the row has more cells than the header; quote cells that contain the separator",
-                extra,
+                line.text,
             ));
         }
         let broker = Broker {

@@ -13,9 +13,8 @@
 //! the rack.
 
 use alloc::vec::Vec;
-use core::fmt::Display;
 
-use super::text::{BrokerLines, EndpointColumns, Line, endpoints_heading, rack_in, shown_line};
+use super::text::{BrokerLines, EndpointColumns, Line, endpoints_heading, rack_in};
 use crate::{
     cluster::Broker,
     error::{Error, ErrorCode, count_of},
@@ -76,43 +75,32 @@ fn is_log_line(line: &str) -> bool {
     ["[20", "WARN", "ERROR", "SLF4J", "OpenJDK", "Picked up "].iter().any(|start| line.starts_with(start))
 }
 
-/// The error about a line, which is shown whole.
-fn fault(line: &Line<'_>, code: ErrorCode, what: impl Display) -> Error {
-    line.coded(code, what, line.text)
-}
-
 /// What a row says of a broker.
 fn row(line: &Line<'_>, columns: EndpointColumns) -> Result<Broker, Error> {
-    let unlike = |what: &str, got: &str| {
-        fault(line, ErrorCode::ParseError, format_args!("expected {what}, got {}", shown_line(got)))
-    };
     let shape = || {
         let what = match columns {
             EndpointColumns { pod: true, .. } => "id, host, port, rack, pod, state and type",
             EndpointColumns { state: true, .. } => "id, host, port, rack, state and type",
             _ => "id, host, port, rack and type",
         };
-        unlike(what, line.text)
+        line.expected(what, line.text)
     };
     let (id, rest) = first_word(line.text).ok_or_else(shape)?;
-    let number = id.parse::<i64>().map_err(|_| shape())?;
-    let id = i32::try_from(number).ok().filter(|id| *id >= 0).ok_or_else(|| {
-        let what = format_args!("expected a broker id from 0 to 2147483647, got {number}");
-        fault(line, ErrorCode::ParseError, what)
-    })?;
+    id.parse::<i64>().map_err(|_| shape())?;
+    let id = line.number("a broker id", id)?;
     let (_host, rest) = first_word(rest).ok_or_else(shape)?;
     let (port, rest) = first_word(rest).ok_or_else(shape)?;
     if port.parse::<u16>().is_err() {
-        return Err(unlike("a port after id and host", port));
+        return Err(line.expected("a port after id and host", port));
     }
     let (kind, rest) = last_word(rest).ok_or_else(shape)?;
     if kind != "broker" {
-        return Err(unlike("endpoints of type broker", kind));
+        return Err(line.expected("endpoints of type broker", kind));
     }
     let (fenced, rack) = if columns.state {
         let (state, rest) = last_word(rest).ok_or_else(shape)?;
         if !matches!(state, "fenced" | "unfenced") {
-            return Err(unlike("the state fenced or unfenced", state));
+            return Err(line.expected("the state fenced or unfenced", state));
         }
         (state == "fenced", rest)
     } else {
@@ -123,7 +111,7 @@ fn row(line: &Line<'_>, columns: EndpointColumns) -> Result<Broker, Error> {
         let mut words = rack.split_whitespace();
         match (words.next(), words.next(), words.next()) {
             (Some(rack), Some(pod), None) => (rack, Some(pod)),
-            _ => return Err(unlike("one word for the rack and one for the pod, null for none", rack)),
+            _ => return Err(line.expected("one word for the rack and one for the pod, null for none", rack)),
         }
     } else {
         (rack, None)

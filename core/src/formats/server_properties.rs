@@ -10,7 +10,7 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    records::{canary_rules, shown},
+    records::{canary_rules, first_word},
     text::{
         BrokerLines, as_printed, is_server_properties,
         properties::{
@@ -144,7 +144,10 @@ impl<'p> Node<'p> {
             };
             let line = property.at(self.source);
             let id = value.parse().ok().filter(|id| *id >= 0).ok_or_else(|| {
-                line.error(format_args!("expected {key} from 0 to 2147483647, got {}", shown(value)), key)
+                line.error(
+                    format_args!("expected {key} from 0 to 2147483647, got {}", first_word(value)),
+                    key,
+                )
             })?;
             let (_, known) = *found.get_or_insert((property, id));
             if known != id {
@@ -161,7 +164,8 @@ impl<'p> Node<'p> {
         };
         let mut roles = value.split(',').map(trimmed);
         if let Some(other) = roles.clone().find(|it| !matches!(*it, "broker" | "controller")) {
-            let what = format_args!("expected broker or controller in {PROCESS_ROLES}, got {}", shown(other));
+            let what =
+                format_args!("expected broker or controller in {PROCESS_ROLES}, got {}", first_word(other));
             return Err(property.at(self.source).error(what, PROCESS_ROLES));
         }
         Ok(Some(roles.any(|it| it == role)))

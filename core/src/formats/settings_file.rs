@@ -24,7 +24,7 @@ use crate::{
     limits::MAX_BROKERS,
     placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRules},
     state::{ClusterFacts, Marks, Overrides},
-    value::{Top, Value, brief, opens_json, quoted},
+    value::{Top, Value, brief, excerpt, opens_json, quoted, shown},
 };
 
 /// The settings in a `podstripe.toml`.
@@ -73,11 +73,8 @@ impl SettingsFile {
         let text = text.trim_start_matches('\u{feff}');
         let error_at = |offset: usize, code, what: String| {
             let before = text.get(..offset).unwrap_or(text).matches('\n').count();
-            let text = text.split('\n').nth(before).unwrap_or_default();
-            // A file that was given by mistake may have a password after the name.
-            let name = text.split('=').next().unwrap_or_default();
-            Line { source, number: u32::try_from(before + 1).unwrap_or(u32::MAX), text }
-                .coded(code, what, name)
+            Line { source, number: u32::try_from(before + 1).unwrap_or(u32::MAX), text: "" }
+                .coded(code, what, "")
         };
         let table = DeTable::parse(text).map_err(|error| {
             let is_deep = error.message().contains("recursion");
@@ -92,14 +89,14 @@ impl SettingsFile {
         for (key, value) in table.get_ref() {
             let invalid = |what| error_at(key.span().start, ErrorCode::InvalidConfig, what);
             let Some(name) = Self::NAMES.iter().find(|name| **name == key.get_ref()) else {
-                let (key, known) = (brief(key.get_ref()), Joined(Self::NAMES, ", "));
-                return Err(invalid(format!("unknown setting '{key}'; expected one of {known}")));
+                let (key, known) = (excerpt(key.get_ref()), Joined(Self::NAMES, ", "));
+                return Err(invalid(format!("unknown setting '{}'; expected one of {known}", brief(&key))));
             };
-            let shown = brief(text.get(value.span()).unwrap_or_default());
+            let given = excerpt(text.get(value.span()).unwrap_or_default());
             let read = text_of(name, value.get_ref());
             values.insert(
                 *name,
-                read.map_err(|kind| invalid(format!("{name}: expected {kind}, got {shown}")))?,
+                read.map_err(|kind| invalid(format!("{name}: expected {kind}, got {}", brief(&given))))?,
             );
         }
         Ok(Self { values })
@@ -123,7 +120,7 @@ impl SettingsFile {
     fn count(&self, source: &str, name: &str, least: i32) -> Result<Option<i32>, Error> {
         let read = |text: &str| {
             text.trim().parse().ok().filter(|count| *count >= least).ok_or_else(|| {
-                let shown = quoted(text);
+                let shown = shown(text);
                 let what =
                     format_args!("{name}: expected an integer from {least} to {}, got {shown}", i32::MAX);
                 refused(source, ErrorCode::InvalidConfig, what, &shown)

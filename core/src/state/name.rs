@@ -4,7 +4,7 @@ use alloc::{format, string::String};
 
 use crate::{
     error::{Error, ErrorCode},
-    value::{Field, quoted},
+    value::{Field, shown},
 };
 
 /// Refuses what is no name of a topic, as an error about this field.
@@ -26,7 +26,7 @@ pub(crate) fn name_fault(name: &str) -> Option<String> {
     } else if !name.chars().all(legal) {
         Some(format!(
             "the topic name {} contains characters other than ASCII alphanumerics, '.', '_' and '-'",
-            quoted(name)
+            shown(name)
         ))
     } else if name.len() > LONGEST {
         Some(format!("the topic name has {} characters, the limit is {LONGEST}", name.len()))

@@ -7,7 +7,7 @@ use core::{
     slice,
 };
 
-use super::{Top, Value, parse_size};
+use super::{Top, Value, parse_size, top::KnowsKey};
 use crate::error::{Error, ErrorCode};
 
 /// One field of the input, to be read as what is expected there.
@@ -43,13 +43,13 @@ impl<'a> Field<'a> {
     pub(crate) fn error(&self, code: ErrorCode, what: fmt::Arguments<'_>) -> Error {
         let path = self.path();
         let colon = if path.is_empty() { "" } else { ": " };
-        Error::new(code, format_args!("{path}{colon}{what}")).with_field(path).with_value(self.value)
+        Error::new(code, format_args!("{path}{colon}{what}")).with_field(path).with_value(self)
     }
 
     /// The error that something else stands here than what was expected.
     #[must_use]
     pub(crate) fn expected(&self, what: fmt::Arguments<'_>) -> Error {
-        self.error(ErrorCode::InvalidRequest, format_args!("expected {what}, got {}", self.value))
+        self.error(ErrorCode::InvalidRequest, format_args!("expected {what}, got {self}"))
     }
 
     /// An integer from `min` to `max`; one outside gets the code `outside`.
@@ -57,9 +57,8 @@ impl<'a> Field<'a> {
     /// # Errors
     /// `INVALID_REQUEST` for anything that is no exact integer.
     pub(crate) fn integer(&self, min: i64, max: i64, outside: ErrorCode) -> Result<i64, Error> {
-        let refused = |code| {
-            self.error(code, format_args!("expected an integer from {min} to {max}, got {}", self.value))
-        };
+        let refused =
+            |code| self.error(code, format_args!("expected an integer from {min} to {max}, got {self}"));
         match self.value {
             Value::Int(number) if (min..=max).contains(number) => Ok(*number),
             Value::Int(_) | Value::Huge(_) => Err(refused(outside)),
@@ -76,9 +75,7 @@ impl<'a> Field<'a> {
             Value::Int(number) if *number <= 0 => T::try_from(*number).ok(),
             _ => T::try_from(self.integer(1, most, outside)?).ok(),
         }
-        .ok_or_else(|| {
-            self.error(outside, format_args!("expected an integer from 1 to {most}, got {}", self.value))
-        })
+        .ok_or_else(|| self.error(outside, format_args!("expected an integer from 1 to {most}, got {self}")))
     }
 
     /// A non-negative 32-bit integer, as broker and partition ids are.
@@ -236,11 +233,22 @@ impl<'a> Field<'a> {
         what: &str,
         most: usize,
     ) -> Result<impl ExactSizeIterator<Item = (&'a str, Field<'a>)> + use<'a>, Error> {
+        self.entries_knowing(what, most, |key| key.parse::<i32>().is_ok())
+    }
+
+    /// Like [`entries`](Self::entries). Errors repeat a text only if `knows` accepts its key.
+    pub(crate) fn entries_knowing(
+        &self,
+        what: &str,
+        most: usize,
+        knows: KnowsKey,
+    ) -> Result<impl ExactSizeIterator<Item = (&'a str, Field<'a>)> + use<'a>, Error> {
         let Value::Map(entries) = self.value else {
             return Err(self.expected(format_args!("{what}")));
         };
         self.check_count(entries.len(), what, most)?;
         let top = self.top;
+        top.unnamed.borrow_mut().push((self.value, knows));
         Ok(entries.iter().map(move |(key, value)| (key.as_str(), Field { value, top })))
     }
 
@@ -251,6 +259,18 @@ impl<'a> Field<'a> {
         Err(self
             .error(ErrorCode::LimitExceeded, format_args!("{count} {what}, the limit is {most}"))
             .with_number("limit", i64::try_from(most).unwrap_or(i64::MAX)))
+    }
+}
+
+/// The value as an error shows it.
+impl fmt::Display for Field<'_> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.value {
+            Value::Text(text) if !text.is_empty() && self.top.may_be_secret(self.value) => {
+                formatter.write_str("text")
+            }
+            value => value.fmt(formatter),
+        }
     }
 }
 

@@ -17,6 +17,7 @@ mod arguments;
 mod budget;
 mod decimal;
 mod distance;
+mod excerpt;
 mod field;
 mod json;
 mod key;
@@ -33,6 +34,7 @@ pub use budget::Budget;
 pub use decimal::Decimal;
 pub(crate) use decimal::as_decimal;
 pub(crate) use distance::distance;
+pub(crate) use excerpt::{excerpt, shown};
 pub(crate) use field::Field;
 pub use json::ToJson;
 pub(crate) use json::{add_text, json_text};
@@ -41,7 +43,7 @@ pub(crate) use numbers::{Complete, Number};
 pub use numbers::{NUMBER_FIELDS, WithNumbers};
 pub(crate) use object::Object;
 pub(crate) use parts::json_parts;
-pub(crate) use podstripe_placement::message::{Quoted, brief, cut, quoted};
+pub(crate) use podstripe_placement::message::{brief, cut, quoted};
 pub use size::parse_size;
 pub(crate) use text::{checked_text, opens_json};
 pub(crate) use top::Top;
@@ -150,7 +152,7 @@ impl Serialize for Value {
     }
 }
 
-/// The value as a sentence shows it: as JSON would, or its kind if it has parts.
+/// The value as a sentence shows it: as JSON would, or its kind if it has parts. Text is cut where a secret could begin.
 impl fmt::Display for Value {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let words = match self {
@@ -164,7 +166,7 @@ impl fmt::Display for Value {
             Self::Float(value) if value.is_nan() => "NaN",
             // A whole one too has its point: as an integer it would not have been refused.
             Self::Float(value) => return write_float(formatter, *value),
-            Self::Text(text) => return formatter.write_str(&json_text(&cut(text))),
+            Self::Text(text) => return formatter.write_str(&json_text(&cut(&excerpt(text)))),
             Self::List(items) if items.is_empty() => "an empty list",
             Self::List(items)
                 if items.len() <= 4 && items.iter().all(|item| matches!(item, Self::Int(_))) =>

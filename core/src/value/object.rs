@@ -3,7 +3,7 @@
 use alloc::string::String;
 use core::fmt;
 
-use super::{Field, Value, brief, key::same_name, top::Step};
+use super::{Field, Value, brief, excerpt, key::same_name, top::Step};
 use crate::error::{Error, ErrorCode, words};
 
 impl<'a> Field<'a> {
@@ -31,7 +31,7 @@ impl<'a> Field<'a> {
                     format_args!("{path}: unknown field; {what} has {fields}"),
                 )
                 .with_field(path)
-                .with_value(&brief(key)));
+                .with_value(&brief(&excerpt(key))));
             }
         }
         Ok(object)

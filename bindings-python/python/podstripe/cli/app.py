@@ -13,7 +13,7 @@ from typing import Annotated
 import typer
 
 from .. import InternalError, PlacementError, _native
-from .errors import BAD_INPUT, BUG, CANNOT_WRITE, INTERRUPTED, PIPE_GONE, CommandError
+from .errors import BAD_INPUT, BUG, CANNOT_WRITE, INTERRUPTED, PIPE_GONE, CommandError, without_credentials
 from .framework.help import GroupedCommands, GroupedOptions
 from .io.settings import load_settings
 from .layout.page import say
@@ -153,6 +153,7 @@ def run(app: typer.Typer) -> int:
 
 def _say_error(message: str, error: BaseException | None = None, code: str = "BAD_USAGE") -> None:
     """Say it in a line, or with --json as JSON: the core's fields, and a sentence with the user's own names."""
+    message = without_credentials(message)
     if "--json" in sys.argv[1:] and sys.stderr is not None:
         details = json.loads(error.to_json()) if isinstance(error, PlacementError) else {"code": code}
         # Python's own escapes for what the locale cannot encode are not JSON.

@@ -81,6 +81,9 @@ NAME_MARK = "\ufdd1"
 FIELD_NAME = re.compile(rf"(?<!\S){NAME_MARK}(\w+)(?![\w.:\[])")
 """A field name that is not part of a path, and is not the subject that a message begins with."""
 
+CREDENTIALS = re.compile(r"(?<=:)\S{1,2000}(?=@)|(?<=[?&])[\w.-]{1,99}=\S*[^\s:;']")
+"""The password or the query of a URL."""
+
 CURES = {
     "EMPTY_METADATA": "pass --allow-empty-metadata to allow this",
     "RACKS_UNKNOWN": "pass --racks FILE, or --disable-rack-aware to place without racks",
@@ -98,6 +101,11 @@ class CommandError(Exception):
 
 class Unreachable(CommandError):
     """The cluster cannot be reached or read."""
+
+
+def without_credentials(message: str) -> str:
+    """Hides the secrets of a URL that was given in place of a file or an address."""
+    return CREDENTIALS.sub("...", message)
 
 
 def too_large(source: str, limit: int, unit: str) -> CommandError:

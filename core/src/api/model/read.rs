@@ -12,8 +12,11 @@ use crate::{
     formats::{Format, Hints, Input, Readers, is_cluster, refused},
     placement::IsolationRules,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, Marks, Origin, Overrides, Part, Quorum, Rank, Subject},
-    value::{Field, Object, Top, Value, opens_json, quoted},
+    state::{
+        ClusterFacts, ClusterState, Leader, Marks, Origin, Overrides, Part, PartitionState, Quorum, Rank,
+        Subject,
+    },
+    value::{Field, Object, Top, Value, opens_json, shown},
 };
 
 /// The maximum number of inputs.
@@ -67,7 +70,7 @@ pub(crate) fn add_input<'a>(
     if let Some(version) =
         input.pending.overrides.kafka_version.as_deref().filter(|it| KafkaVersion::parse(it).is_none())
     {
-        let given = quoted(version);
+        let given = shown(version);
         let what = format_args!("kafka-version: expected a release such as 3.9, got {given}");
         return Err(refused(field, ErrorCode::InvalidConfig, what, &given));
     }
@@ -156,7 +159,10 @@ fn read_argument(
         (Some(Subject::Quorum), Value::Text(text)) if text.trim_start().starts_with('{') => {
             facts = quorum_in(field, readers)?;
         }
-        (Some(Subject::Quorum), Value::Text(text)) if text.trim().contains(['\n', ':', '.', '/']) => {
+        (Some(Subject::Quorum), Value::Text(text))
+            if text.trim().contains(['\n', ':', '.', '/'])
+                || text.ends_with('\n') && text.contains(char::is_alphabetic) =>
+        {
             facts = (readers.quorum)(&field.path(), text)?;
         }
         (Some(Subject::Quorum), _) => facts.snapshot.quorum = Some(Quorum::new(ids_from_input(field)?)),

@@ -12,7 +12,7 @@ use crate::{
     limits::MAX_NAME_BYTES,
     spelling::Name,
     state::ClusterState,
-    value::{Field, Object, quoted},
+    value::{Field, Object, shown},
 };
 
 /// The field that names them one by one.
@@ -76,7 +76,7 @@ fn named_set(
         let message = format!("{field}: {}", unknown_name(field, name, groups));
         return Err(Error::new(ErrorCode::InvalidRequest, message)
             .with_field(field)
-            .with_value(&quoted(name)));
+            .with_value(&shown(name)));
     };
     Ok(FailingSet::new(kind, Some(name.into()), group.ids()))
 }

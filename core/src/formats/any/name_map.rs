@@ -34,7 +34,7 @@ use crate::{
     limits::{MAX_BROKERS, MAX_JSON_BYTES},
     sorting::CollectByInsertion as _,
     state::{ClusterFacts, Labels, Part},
-    value::{Field, Top, Value, checked_text, opens_json, quoted},
+    value::{Field, Top, Value, checked_text, opens_json},
 };
 
 /// Reads a map from broker id to rack or pod name, with `None` for a broker that has none. `source` names the input in
@@ -109,11 +109,10 @@ pub(super) fn labels_in(source: &str, text: &str) -> Result<Labels, Error> {
     let value = Value::from_json(source, text).map_err(|error| {
         if is_yaml(plain) {
             unexpected(source, kind_of_text(plain), expected)
-        } else if let Some(header) = unknown_header(plain) {
-            let (column, header) = (column_of(source).0, quoted(header));
+        } else if has_header(plain) {
             let what =
-                format_args!("expected a broker column and a {column} column, got the header {header}");
-            invalid(source, what, &header)
+                format_args!("expected a header with a broker column and a {} column", column_of(source).0);
+            invalid(source, what, &"another header")
         } else {
             error
         }
@@ -176,10 +175,10 @@ pub(super) fn is_name_map(text: &str) -> bool {
             .is_ok_and(|map| !map.entries().is_empty() && map.entries().iter().all(is_entry))
 }
 
-/// Returns the first line if it looks like the header of a table, rather than like JSON.
-fn unknown_header(text: &str) -> Option<&str> {
-    let line = text.trim_start().lines().next()?;
-    (line.contains([',', ';', '\t', '|']) && !line.contains(['{', '[', ':'])).then_some(line)
+/// Returns whether the first line looks like the header of a table, rather than like JSON.
+fn has_header(text: &str) -> bool {
+    let line = text.trim_start().lines().next().unwrap_or_default();
+    line.contains([',', ';', '\t', '|']) && !line.contains(['{', '[', ':'])
 }
 
 /// Returns the column that has the names for `source`, and its possible headings.

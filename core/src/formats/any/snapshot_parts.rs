@@ -13,7 +13,7 @@ use crate::{
     },
     limits::{MAX_JSON_BYTES, MAX_TEXT_BYTES},
     state::{ClusterState, DiskCapacity, Sizes},
-    value::{Field, Top, Value, checked_text, json_parts, quoted},
+    value::{Field, Top, Value, checked_text, json_parts, shown},
 };
 
 pub(super) const VERSION: &str = "podstripeSnapshot";
@@ -70,9 +70,9 @@ impl<'t> SnapshotParts<'t> {
         };
         for (at, (key, _)) in self.texts.iter().enumerate() {
             if self.texts.iter().take(at).any(|(other, _)| other == key) {
-                return error(key, format_args!("given twice; expected it once"), &quoted(key));
+                return error(key, format_args!("given twice; expected it once"), &shown(key));
             } else if !KNOWN.contains(&&**key) {
-                return error(key, format_args!("unknown field of a snapshot"), &quoted(key));
+                return error(key, format_args!("unknown field of a snapshot"), &shown(key));
             }
         }
         match self.version() {

@@ -1,6 +1,6 @@
 //! Detects the format of a text, and passes it to the reader of that format.
 
-use alloc::{sync::Arc, vec::Vec};
+use alloc::{format, sync::Arc, vec::Vec};
 
 use super::{
     brokers::{read_json_brokers, read_listed},
@@ -27,13 +27,13 @@ use crate::{
         server_properties::server_properties,
         text::{
             Format, Joined, SERVER_PROPERTIES, Wanted, as_printed, json_alone, kind_of_text,
-            needs_full_entry, or_file_name, outputs, read_as, refused, table::Table,
+            needs_full_entry, or_file_name, outputs, read_as, refused, table::Table, unexpected,
         },
         topicctl, topics_to_move,
     },
     limits::{MAX_JSON_BYTES, MAX_TEXT_BYTES},
     state::{ClusterFacts, ClusterState, Part, Rank},
-    value::{Field, Top, Value, checked_text, opens_json, quoted},
+    value::{Field, Top, Value, checked_text, opens_json},
 };
 
 /// Reads a text in any format. `source` names it in errors. If the hints name a part, the text must have it.
@@ -330,13 +330,7 @@ fn unrecognized(source: &str, text: &str) -> Error {
     }
     let known: Vec<&str> = Format::readable().map(|(name, _)| name).collect();
     let known = Joined(&known, ", ");
-    let first = text.trim().lines().next().unwrap_or_default();
-    refused(
-        source,
-        ErrorCode::UnexpectedFormat,
-        format_args!("this is {}; expected one of {known}", kind_of_text(text)),
-        &quoted(first),
-    )
+    unexpected(source, kind_of_text(text), &format!("one of {known}"))
 }
 
 /// Returns the error in a text that starts as JSON does.

@@ -1,11 +1,11 @@
 //! The fields of another maker's file that nobody here reads.
 
-use alloc::{borrow::ToOwned as _, string::String, vec::Vec};
+use alloc::{borrow::ToOwned as _, format, string::String, vec::Vec};
 
 use crate::{
     error::listed,
     findings::{Finding, FindingCode},
-    value::{Object, brief},
+    value::{Object, brief, excerpt},
 };
 
 const MOST: usize = 20;
@@ -34,7 +34,7 @@ impl Ignored {
     /// Says which they were, if there were any.
     pub(crate) fn note(&self, notes: &mut Vec<Finding>) {
         if !self.0.is_empty() {
-            let names = listed(self.0.iter().map(|name| brief(name)));
+            let names = listed(self.0.iter().map(|name| format!("{}", brief(&excerpt(name)))));
             notes.push(Finding::note(FindingCode::FieldsIgnored, format_args!("ignored fields: {names}")));
         }
     }

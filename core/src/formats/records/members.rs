@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use super::client_names::Names;
 use crate::{
     error::{Error, ErrorCode},
-    value::{Field, Object, Value, quoted},
+    value::{Field, Object, Value, shown},
 };
 
 /// The items of a list, or the entries of a map with their keys.
@@ -30,7 +30,7 @@ pub(crate) fn plain_number(digits: &str) -> Option<i32> {
 /// An id that is the key of a map: `what` it is the id of.
 pub(crate) fn id_in_key(field: &Field<'_>, key: &str, what: &str) -> Result<i32, Error> {
     plain_number(key).ok_or_else(|| {
-        let (path, shown) = (field.path(), quoted(key));
+        let (path, shown) = (field.path(), shown(key));
         let expected = "expected an integer from 0 to 2147483647";
         Error::new(
             ErrorCode::InvalidRequest,

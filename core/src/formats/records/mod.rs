@@ -69,7 +69,7 @@ pub(crate) use plan::{ORIGIN_KEYS, SAVED_PLAN, TOPIC_CONFIGS, origin_from, plan_
 pub(crate) use published::{deployment_in, publication_in, suspect_in};
 pub(crate) use replica_lists::{ListsFrom, replica_lists_from};
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
-pub(super) use rules::shown;
+pub(super) use rules::first_word;
 pub(crate) use rules::{canary_from, canary_rules, exempting, exemptions_from, rule_from};
 pub(crate) use settings::settings_from;
 pub(super) use tool_log_dirs::ToolLogDirs;

@@ -110,7 +110,7 @@ fn range_from(field: &Field<'_>) -> Result<Range<u32>, Error> {
 /// invalid.
 pub(crate) fn canary_rules(pod: Option<&str>, interval: &str) -> Result<IsolationRules, String> {
     let Some(interval) = trimmed(interval).parse().ok().filter(|interval| *interval >= 0) else {
-        return Err(format!("expected {CANARY_INTERVAL} from 0 to 2147483647, got {}", shown(interval)));
+        return Err(format!("expected {CANARY_INTERVAL} from 0 to 2147483647, got {}", first_word(interval)));
     };
     let pod = trimmed(pod.unwrap_or(DEFAULT_CANARY_POD));
     if pod.is_empty() && interval > 0 {
@@ -121,7 +121,7 @@ pub(crate) fn canary_rules(pod: Option<&str>, interval: &str) -> Result<Isolatio
 }
 
 /// Quotes the first word of a value. The rest may be another property that was joined to it by mistake.
-pub(crate) fn shown(value: &str) -> String {
+pub(crate) fn first_word(value: &str) -> String {
     let word = value.split([' ', '\t', '=', ':']).next().unwrap_or_default();
     format!("{}{}", quoted(word), if word.len() < value.len() { " and more" } else { "" })
 }

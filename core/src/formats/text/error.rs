@@ -1,11 +1,12 @@
 //! Errors about a text, about one of its lines, or about a field of what it holds.
 
+use alloc::format;
 use core::fmt::Display;
 
 pub(crate) use crate::error::refused;
 use crate::{
     error::{Error, ErrorCode},
-    value::{Quoted, quoted},
+    value::shown,
 };
 
 /// The error about a field that has a wrong value.
@@ -18,19 +19,15 @@ pub(crate) fn listed_twice(field: &str, what: &dyn Display) -> Error {
     invalid(field, format_args!("{what} is listed twice; expected it once"), what)
 }
 
-/// The error about a line: `value` is what it shows of it.
+/// The error about a line: `piece` is the part of it that is wrong. A whole line is never repeated, because it may come
+/// from another file and be a secret.
 pub(crate) fn line_error(
     source: &str,
     number: i64,
     code: ErrorCode,
     what: impl Display,
-    value: &str,
+    piece: Option<&str>,
 ) -> Error {
-    refused(source, code, format_args!("line {number}: {what}"), &shown_line(value))
-        .with_number("line", number)
-}
-
-/// A line as an error shows it.
-pub(crate) fn shown_line(line: &str) -> Quoted<'_> {
-    quoted(line.trim())
+    let value = piece.map_or_else(|| format!("line {number}"), |piece| shown(piece.trim()));
+    refused(source, code, format_args!("line {number}: {what}"), &value).with_number("line", number)
 }

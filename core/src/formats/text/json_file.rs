@@ -140,8 +140,7 @@ pub(crate) fn check_kind(source: &str, value: Value, wanted: &Wanted<'_>) -> Res
 
 /// An error about the line that a piece begins with.
 pub(crate) fn error_at(source: &str, piece: Piece<'_>, what: impl Display) -> Error {
-    let first = piece.text.lines().next().unwrap_or_default();
-    line_error(source, piece.line, ErrorCode::ParseError, what, first)
+    line_error(source, piece.line, ErrorCode::ParseError, what, None)
 }
 
 /// Reads the one piece of JSON in a text that podstripe wrote, whatever has been pasted around it.

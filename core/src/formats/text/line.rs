@@ -3,12 +3,12 @@
 use alloc::vec::Vec;
 use core::fmt::Display;
 
-use super::error::{line_error, refused, shown_line};
+use super::error::{line_error, refused};
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
     findings::{Finding, FindingCode},
-    value::quoted,
+    value::shown,
 };
 
 /// A line that is being read.
@@ -38,7 +38,14 @@ impl<'t> Line<'t> {
 
     /// The error that something else stands here than what was expected.
     pub(crate) fn expected(&self, what: impl Display, got: &str) -> Error {
-        self.error(format_args!("expected {what}, got {}", shown_line(got)), got)
+        if self.is_whole(got) {
+            return self.error(format_args!("expected {what}"), got);
+        }
+        self.error(format_args!("expected {what}, got {}", shown(got.trim())), got)
+    }
+
+    fn is_whole(&self, piece: &str) -> bool {
+        piece.trim() == self.text
     }
 
     /// The error that there are more of something than may be.
@@ -49,7 +56,7 @@ impl<'t> Line<'t> {
 
     /// The error with a code of its own.
     pub(crate) fn coded(&self, code: ErrorCode, what: impl Display, value: &str) -> Error {
-        line_error(self.source, self.number.into(), code, what, value)
+        line_error(self.source, self.number.into(), code, what, Some(value).filter(|it| !self.is_whole(it)))
     }
 
     /// A broker's or a partition's id, or a count: decimal digits, nothing else.
@@ -91,7 +98,7 @@ pub(crate) fn broker_ids(
                 .with_number("limit", i64::try_from(most).unwrap_or(i64::MAX)));
         }
         number(piece.trim_matches([' ', '\t'])).ok_or_else(|| {
-            let shown = quoted(piece);
+            let shown = shown(piece);
             let what = format_args!("expected a broker id from 0 to 2147483647, got {shown}");
             refused(source, ErrorCode::ParseError, what, &shown).with_number("line", 1)
         })

@@ -40,7 +40,7 @@ pub(super) use detect::{
     EndpointColumns, Keys, endpoints_heading, is_server_properties, rpk_brokers_heading, shown_node,
 };
 pub(crate) use error::refused;
-pub(super) use error::{invalid, listed_twice, shown_line};
+pub(super) use error::{invalid, listed_twice};
 pub use format::Format;
 pub(crate) use joined::Joined;
 pub(crate) use json_file::own_json;

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
-    value::{Value, opens_json, quoted},
+    value::{Value, excerpt, opens_json, quoted},
 };
 
 /// The description of `server.properties` files, which have no [`Format`] of their own.
@@ -24,7 +24,10 @@ const SUFFIXES: [&str; 9] = [".json", ".yaml", ".yml", ".txt", ".csv", ".tsv", "
 /// Returns the error for the name of a file in place of its contents.
 pub(crate) fn file_name_error(source: &str, name: &str) -> Error {
     let what = format_args!("this is {FILE_NAME}; {READ_FILE}");
-    refused(source, ErrorCode::UnexpectedFormat, what, &quoted(name.trim()))
+    let error = refused(source, ErrorCode::UnexpectedFormat, what, &FILE_NAME);
+    // A URL or a key may pass for a file name, which may itself have blanks and a drive letter.
+    let (name, word) = (name.trim(), name.trim().replace(' ', "_").replace(":\\", "/"));
+    if name.is_empty() || excerpt(&word) != word { error } else { error.with_value(&quoted(name)) }
 }
 
 /// Returns a reader's error, or that for a file name if the text is one.
@@ -35,7 +38,7 @@ pub(crate) fn or_file_name(source: &str, text: &str, error: Error) -> Error {
 /// The error that a text is of another kind.
 pub(crate) fn unexpected(source: &str, kind: &str, expected: &str) -> Error {
     if kind == FILE_NAME {
-        return file_name_error(source, "").with_value(&kind);
+        return file_name_error(source, "");
     }
     let what = format_args!("this is {kind}; expected {expected}");
     refused(source, ErrorCode::UnexpectedFormat, what, &kind)

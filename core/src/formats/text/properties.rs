@@ -46,9 +46,9 @@ pub(crate) struct Property {
 }
 
 impl Property {
-    /// Returns the position for errors. It shows the key, never the value.
+    /// Returns the position for errors, without the text of the line.
     pub(crate) fn at<'a>(&'a self, source: &'a str) -> Line<'a> {
-        Line { source, number: self.line, text: &self.key }
+        Line { source, number: self.line, text: "" }
     }
 }
 

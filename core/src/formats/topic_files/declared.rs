@@ -16,7 +16,7 @@ use crate::{
     formats::records::{ListsFrom, add_new_config, replica_lists_from, topic_name},
     placement::Assignment,
     state::{DesiredTopic, ManualCounts, add_default_configs, check_name},
-    value::{Field, Object, Value, brief},
+    value::{Field, Object, Value, brief, excerpt},
 };
 
 /// The count with which Kafka's clients ask for the default.
@@ -157,9 +157,9 @@ impl<'f> Declared<'f> {
             }
             self.hints.push(hint);
         } else if let Some(found) = origin.setting_in(field, context) {
-            return Err(not_used(&found, &format!("{path}{} is not a known field", brief(key))));
+            return Err(not_used(&found, &format!("{path}{} is not a known field", brief(&excerpt(key)))));
         }
-        self.ignored.push(format!("{path}{}", brief(key)));
+        self.ignored.push(format!("{path}{}", brief(&excerpt(key))));
         Ok(())
     }
 

@@ -59,7 +59,11 @@ pub(super) fn is_resource(value: &Value) -> bool {
 /// Returns the entries of a map, or the items of a list without keys.
 pub(super) fn children<'a>(field: &Field<'a>) -> Vec<(&'a str, Field<'a>)> {
     match field.value() {
-        Value::Map(_) => field.entries("", usize::MAX).into_iter().flatten().collect(),
+        Value::Map(_) => field
+            .entries_knowing("", usize::MAX, |key| Meaning::of(key) != Meaning::Unknown)
+            .into_iter()
+            .flatten()
+            .collect(),
         Value::List(_) => field.list("", usize::MAX).into_iter().flatten().map(|item| ("", item)).collect(),
         _ => Vec::new(),
     }

@@ -22,7 +22,7 @@ use crate::{
     formats::text::{Joined, as_printed, file_name_error, is_file_name, refused},
     limits::{MAX_NAME_BYTES, MAX_TOPIC_FILE_BYTES, MAX_TOPICS},
     state::{DesiredTopic, name_fault},
-    value::{Field, Top, Value, brief, checked_text, opens_json, quoted},
+    value::{Field, Top, Value, brief, checked_text, excerpt, opens_json, quoted, shown},
 };
 
 /// The most names that a note lists.
@@ -248,7 +248,7 @@ impl TopicFiles {
             return Ok(());
         }
         let reject = |what: &str| {
-            Err(refused(&field.path(), ErrorCode::InvalidRequest, what, &quoted(name)).with_topic(name))
+            Err(refused(&field.path(), ErrorCode::InvalidRequest, what, &shown(name)).with_topic(name))
         };
         for (what, value) in cluster {
             let Some(Label { value: first, topic: other, .. }) =
@@ -269,15 +269,18 @@ impl TopicFiles {
         }
         for (config, value) in &topic.configs {
             if value.contains("{{") || value.contains("${") {
-                return reject(&format!("{} is a placeholder; {RENDER}", brief(config)));
+                return reject(&format!("{} is a placeholder; {RENDER}", brief(&excerpt(config))));
             }
             if let Meaning::Config(meant) = Meaning::nearest(config)
                 && meant != config
             {
-                return reject(&format!("Kafka has no config {}; did you mean {meant}?", brief(config)));
+                return reject(&format!(
+                    "Kafka has no config {}; did you mean {meant}?",
+                    brief(&excerpt(config))
+                ));
             }
             if let Some(expected) = expected_instead(config, value) {
-                return reject(&format!("{config}: expected {expected}, got {}", quoted(value)));
+                return reject(&format!("{config}: expected {expected}, got {}", shown(value)));
             }
             self.config_bytes += config.len() + value.len();
         }

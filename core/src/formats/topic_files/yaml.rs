@@ -14,7 +14,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::text::Line,
     limits::{MAX_DEPTH, MAX_TOPIC_FILE_BYTES},
-    value::{Value, brief},
+    value::{Value, brief, excerpt},
 };
 
 /// What a value costs apart from its text. It bounds the memory of a file that has many tiny values, or many aliases.
@@ -253,7 +253,7 @@ impl<'t> Reader<'t> {
                 _ => return Err(self.invalid("expected a name as the key")),
             };
             if entries.contains_key(&*key) {
-                return Err(self.invalid(format_args!("the key {} is given twice", brief(&key))));
+                return Err(self.invalid(format_args!("the key {} is given twice", brief(&excerpt(&key)))));
             }
             self.spend(VALUE_BYTES + key.len())?;
             let event = self.next()?;

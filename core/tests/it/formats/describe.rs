@@ -340,7 +340,7 @@ fn a_line_of_the_listing_that_cannot_be_read_is_refused() {
         ("Topic: t Partition: 0 Leader: 1 Replicas: 1,2,", "got \"\""),
         ("Topic: t Partition: 0 Leader: 1 Replicas: 1 2", "got \"1 2\""),
         ("Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: N/A", "got \"N/A\""),
-        ("Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1 Rack: a", "got \"1 Rack: a\""),
+        ("Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1 Rack: a", "got \"1 Rack:...\""),
         ("Topic: t/u Partition: 0 Leader: 1 Replicas: 1", "the topic name \"t/u\" contains characters"),
         ("Topic: Partition: 0 Leader: 1 Replicas: 1", "the topic name cannot be empty"),
         ("Topic: tPartition: 0Leader: 1Replicas: 1", "Partition: is missing"),

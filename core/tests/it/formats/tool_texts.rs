@@ -72,7 +72,7 @@ fn rpk_cluster_info_shows_brokers() {
     assert_eq!(document(RPK).format, Format::RpkClusterInfo);
     // There is a column for racks if any broker has one.
     assert_eq!(brokers("ID    HOST  PORT\n7*    k     9092\n").brokers, [without_rack(7)]);
-    let message = "brokers: line 2: expected id, host and port, got \"7 k 9092 a\"";
+    let message = "brokers: line 2: expected id, host and port";
     assert_eq!(refused("ID HOST PORT\n7 k 9092 a\n").message(), message);
 }
 

@@ -108,7 +108,9 @@ def security_failure(error: Exception) -> str | None:
 def _address(text: str) -> tuple[str, int]:
     found = re.fullmatch(r"\[?([\w.:%-]+)\]?:([0-9]{1,5})", text.strip())
     if found is None or not 0 < int(found[2]) < 65536:
-        raise ConnectError(f"expected HOST:PORT, or several with commas, got {text!r}")
+        # A URL or a connection string may hold a password.
+        given = "" if re.search("[@=]", text) else f", got {text!r}"
+        raise ConnectError(f"expected HOST:PORT, or several with commas{given}")
     return found[1], int(found[2])
 
 
