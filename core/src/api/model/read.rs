@@ -5,10 +5,10 @@ use alloc::{format, string::ToString as _, vec::Vec};
 use crate::{
     analysis::KafkaVersion,
     api::request::{
-        inputs::{ids_from_input, log_from, version_from_text},
+        inputs::{ids_from_input, is_in_effect, log_from, replicas_by_partition, version_from_text},
         place::rules_from,
     },
-    error::{Error, ErrorCode},
+    error::{Error, ErrorCode, count_of},
     formats::{Format, Hints, Input, Readers, is_cluster, refused},
     placement::IsolationRules,
     planning::place::checks::checked_rules,
@@ -125,13 +125,45 @@ pub(crate) fn add_parts(
         }
     }
     for (field, subjects) in given {
-        let read =
+        let mut read =
             read_argument(&field, subjects.first().copied(), object.flag_or("allowEmpty", false)?, readers)?;
         if subjects.contains(&Subject::Part(Part::Brokers)) && !read.has(Part::Brokers) {
             // The reader of brokers names what the value holds instead.
             readers.input(&object.required("brokers", "the brokers")?, Hints::of(Part::Brokers))?;
         }
+        if subjects.contains(&Subject::Part(Part::Topics)) && !matches!(field.value(), Value::List(_)) {
+            keep_other_partitions(facts, &mut read, &field)?;
+        }
         facts.merge(read, Rank::Argument(&subjects))?;
+    }
+    Ok(())
+}
+
+/// Keeps a plan that stands for the topics from replacing a listing that has more partitions.
+fn keep_other_partitions(
+    facts: &ClusterFacts<'_>,
+    read: &mut ClusterFacts<'_>,
+    field: &Field<'_>,
+) -> Result<(), Error> {
+    let is_plan = |state: &&ClusterState| {
+        let is_bare = |now: &PartitionState| now.leader == Leader::Unknown && now.isr.is_none();
+        state.topics.iter().all(|it| it.partition_count.is_none() && it.partitions.iter().all(is_bare))
+    };
+    let plan = read.topics.as_deref().filter(|it| !it.topics.is_empty() && !read.scope.is_snapshot());
+    let Some((known, plan)) = facts.topics.as_deref().zip(plan.filter(is_plan)) else { return Ok(()) };
+    let (all, planned) = (known.rows(), plan.rows());
+    let replicas = replicas_by_partition(&planned);
+    let omitted = all.iter().filter(|row| replicas.get(&(row.topic, row.partition)).is_none()).count();
+    if omitted > 0 && !is_in_effect(&planned, &all) {
+        let what = format_args!(
+            "this is a plan, and would hide {} of the cluster; to preview it, pass it as the plan of validate or \
+             impact, or to a cluster's method after",
+            count_of("other partition", omitted)
+        );
+        return Err(refused(&field.path(), ErrorCode::InvalidRequest, what, &"a plan"));
+    }
+    if omitted > 0 && !is_plan(&known) {
+        read.topics = None;
     }
     Ok(())
 }
