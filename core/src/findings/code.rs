@@ -419,6 +419,7 @@ impl FindingCode {
                 | Self::ChangeRejected
                 | Self::ConfigsUnknown
                 | Self::InputsConflict
+                | Self::NotKafka
                 | Self::PartialView
                 | Self::PartitionsMissing
                 | Self::PlanNotJson

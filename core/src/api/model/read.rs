@@ -5,15 +5,18 @@ use alloc::{format, string::ToString as _, vec::Vec};
 use crate::{
     analysis::KafkaVersion,
     api::request::{
-        inputs::{ids_from_input, log_from, version_from_text},
+        inputs::{ids_from_input, is_in_effect, log_from, replicas_by_partition, version_from_text},
         place::rules_from,
     },
-    error::{Error, ErrorCode},
+    error::{Error, ErrorCode, count_of},
     formats::{Format, Hints, Input, Readers, is_cluster, refused},
     placement::IsolationRules,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, Marks, Origin, Overrides, Part, Quorum, Rank, Subject},
-    value::{Field, Object, Top, Value, opens_json, quoted},
+    state::{
+        ClusterFacts, ClusterState, Leader, Marks, Origin, Overrides, Part, PartitionState, Quorum, Rank,
+        Subject,
+    },
+    value::{Field, Object, Top, Value, opens_json, shown},
 };
 
 /// The maximum number of inputs.
@@ -67,7 +70,7 @@ pub(crate) fn add_input<'a>(
     if let Some(version) =
         input.pending.overrides.kafka_version.as_deref().filter(|it| KafkaVersion::parse(it).is_none())
     {
-        let given = quoted(version);
+        let given = shown(version);
         let what = format_args!("kafka-version: expected a release such as 3.9, got {given}");
         return Err(refused(field, ErrorCode::InvalidConfig, what, &given));
     }
@@ -122,13 +125,45 @@ pub(crate) fn add_parts(
         }
     }
     for (field, subjects) in given {
-        let read =
+        let mut read =
             read_argument(&field, subjects.first().copied(), object.flag_or("allowEmpty", false)?, readers)?;
         if subjects.contains(&Subject::Part(Part::Brokers)) && !read.has(Part::Brokers) {
             // The reader of brokers names what the value holds instead.
             readers.input(&object.required("brokers", "the brokers")?, Hints::of(Part::Brokers))?;
         }
+        if subjects.contains(&Subject::Part(Part::Topics)) && !matches!(field.value(), Value::List(_)) {
+            keep_other_partitions(facts, &mut read, &field)?;
+        }
         facts.merge(read, Rank::Argument(&subjects))?;
+    }
+    Ok(())
+}
+
+/// Keeps a plan that stands for the topics from replacing a listing that has more partitions.
+fn keep_other_partitions(
+    facts: &ClusterFacts<'_>,
+    read: &mut ClusterFacts<'_>,
+    field: &Field<'_>,
+) -> Result<(), Error> {
+    let is_plan = |state: &&ClusterState| {
+        let is_bare = |now: &PartitionState| now.leader == Leader::Unknown && now.isr.is_none();
+        state.topics.iter().all(|it| it.partition_count.is_none() && it.partitions.iter().all(is_bare))
+    };
+    let plan = read.topics.as_deref().filter(|it| !it.topics.is_empty() && !read.scope.is_snapshot());
+    let Some((known, plan)) = facts.topics.as_deref().zip(plan.filter(is_plan)) else { return Ok(()) };
+    let (all, planned) = (known.rows(), plan.rows());
+    let replicas = replicas_by_partition(&planned);
+    let omitted = all.iter().filter(|row| replicas.get(&(row.topic, row.partition)).is_none()).count();
+    if omitted > 0 && !is_in_effect(&planned, &all) {
+        let what = format_args!(
+            "this is a plan, and would hide {} of the cluster; to preview it, pass it as the plan of validate or \
+             impact, or to a cluster's method after",
+            count_of("other partition", omitted)
+        );
+        return Err(refused(&field.path(), ErrorCode::InvalidRequest, what, &"a plan"));
+    }
+    if omitted > 0 && !is_plan(&known) {
+        read.topics = None;
     }
     Ok(())
 }
@@ -156,7 +191,10 @@ fn read_argument(
         (Some(Subject::Quorum), Value::Text(text)) if text.trim_start().starts_with('{') => {
             facts = quorum_in(field, readers)?;
         }
-        (Some(Subject::Quorum), Value::Text(text)) if text.trim().contains(['\n', ':', '.', '/']) => {
+        (Some(Subject::Quorum), Value::Text(text))
+            if text.trim().contains(['\n', ':', '.', '/'])
+                || text.ends_with('\n') && text.contains(char::is_alphabetic) =>
+        {
             facts = (readers.quorum)(&field.path(), text)?;
         }
         (Some(Subject::Quorum), _) => facts.snapshot.quorum = Some(Quorum::new(ids_from_input(field)?)),

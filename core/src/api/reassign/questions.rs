@@ -56,7 +56,8 @@ impl ClusterModel<'_> {
             return Ok(None);
         }
         let without = self.borrowed().with_retiring(&unknown).run_without_overview(task)?;
-        let loses_rack = |it: &Finding| it.code == FindingCode::RackRetiring && !planned.findings.contains(it);
+        let loses_rack =
+            |it: &Finding| it.code == FindingCode::RackRetiring && !planned.findings.contains(it);
         let others_suffice = without.unreachable.len() <= planned.unreachable.len()
             && without.remaining <= planned.remaining
             && without.counts.error <= planned.counts.error

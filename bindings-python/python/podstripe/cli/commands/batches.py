@@ -15,7 +15,6 @@ from ..framework.cluster import ClusterOptions, GroupsFile, MinIsr
 from ..framework.command import AllowErrors, AllRows, AsJson, FailOn, Ignore, Result, command, noting_refusal
 from ..framework.groups import Without
 from ..framework.options import LIMITS, OUTPUT, number, option
-from ..framework.rules import DisableRackAware
 from ..framework.run import Run
 from ..framework.shared import (
     Half,
@@ -47,7 +46,7 @@ def batches(
     run: Run,
     *,
     plan: PlanFile = None,
-    options: Annotated[ClusterOptions, Without(GroupsFile, MinIsr, DisableRackAware)],
+    options: Annotated[ClusterOptions, Without(GroupsFile, MinIsr)],
     half: Half = None,
     limits: Limits,
     throttle: RunThrottle = None,

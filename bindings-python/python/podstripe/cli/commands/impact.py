@@ -8,9 +8,7 @@ from typing import Annotated
 
 from ..framework.cluster import ClusterOptions
 from ..framework.command import FINDINGS, Result, command
-from ..framework.groups import Without
 from ..framework.options import INPUTS, file, option, rate
-from ..framework.rules import DisableRackAware
 from ..framework.run import Run
 from ..framework.shared import Half, MaxDiskPercent, PlanFile, Throttle
 from ..io.files import read_json
@@ -48,7 +46,7 @@ def impact(
     run: Run,
     *,
     plan: PlanFile = None,
-    options: Annotated[ClusterOptions, Without(DisableRackAware)],
+    options: ClusterOptions,
     half: Half = None,
     throttle: Throttle = None,
     max_disk_percent: MaxDiskPercent = None,
