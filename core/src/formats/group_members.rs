@@ -160,7 +160,7 @@ fn assigned(line: &Line<'_>, text: &str) -> Result<Vec<(String, Vec<Value>)>, Er
 #[cfg(test)]
 mod tests {
     use super::group_members;
-    use crate::value::{Finding, Value};
+    use crate::{findings::Finding, value::Value};
     use alloc::{string::String, vec::Vec};
 
     const LIVE: &str = "
