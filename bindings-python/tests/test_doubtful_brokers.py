@@ -149,13 +149,14 @@ def test_no_remedy_ends_a_demotion():
     assert remedy.broker_ids == (5, 6, 7, 8, 9)
 
 
-def test_a_recommendation_is_not_fine_if_apply_rejects_its_plan():
+def test_a_pod_is_not_advised_if_apply_rejects_its_plan():
     data = json.loads(doubting(1, None, "abcabc", stock("abcabc", [20] * 10)).to_json())
     for disk in data["disks"]:
         used = int(disk["totalBytes"]) - int(disk["usableBytes"])
         disk.update(totalBytes=190 * GB, usableBytes=190 * GB - used)
     data["quorum"] = {"voters": [100, 101, 102]}
     found = load(data).recommend()
-    assert (found.verdict, codes(found)) == ("findings", {"DISK_NEARLY_FULL": "warning"})
-    ended = podstripe("recommend", "--snapshot", "-", stdin=json.dumps(data))
-    assert ended.code == 0 and ended.out.count("DISK_NEARLY_FULL") == 1
+    assert (found.verdict, found.prefers_leader_canary) == ("fine", True)
+    assert codes(found.choices[0])["DISK_NEARLY_FULL"] == "warning"
+    ended = podstripe("recommend", "--snapshot", "-", "--choice", 1, stdin=json.dumps(data))
+    assert "not advised: " in ended.out and ended.out.count("DISK_NEARLY_FULL") == 1

@@ -31,10 +31,17 @@ def page(names, count):
 
 def test_only_a_change_of_brokers_depends_on_racks():
     cluster = load([{"id": id} for id in range(1, 7)], page(TOPICS, 1), min_insync_replicas=2)
-    for result in (cluster.drain(1), cluster.fix(), cluster.place(Topic("new", 3, 3)), cluster.recommend()):
+    with_pod = cluster.recommend(max_exposure_percent=20)
+    assert with_pod.choices
+    for result in (cluster.drain(1), cluster.fix(), cluster.place(Topic("new", 3, 3)), with_pod):
         assert codes(result)["RACKS_UNKNOWN"] == "warning" and result.verdict == "findings"
     assert codes(cluster.validate(cluster.drain(1).plan))["RACKS_UNKNOWN"] == "warning"
-    for result in (cluster.balance_leaders(1), cluster.drain(1, rack_aware=False), cluster.audit()):
+    for result in (
+        cluster.balance_leaders(1),
+        cluster.drain(1, rack_aware=False),
+        cluster.audit(),
+        cluster.recommend(),
+    ):
         assert result.verdict == "fine"
 
 

@@ -50,8 +50,9 @@ def seeds(firsts, quick=1):
 
 
 def reason(found):
-    assert (found.verdict, found.choices, found.findings[0].code) == ("findings", (), "NO_WORKING_POD")
-    return found.findings[0].message
+    (finding,) = [it for it in found.findings if it.code == "NO_WORKING_POD"]
+    assert (found.choices, finding.severity) == ((), "info" if found.prefers_leader_canary else "error")
+    return finding.message
 
 
 @pytest.mark.parametrize("first", seeds(range(0, 200, 10)))

@@ -114,7 +114,8 @@ def test_the_growth_of_tiny_data_is_no_finding(size, warns):
 
 def test_a_stopped_broker_that_new_ones_cannot_replace_is_named():
     text = snapshot(brokers_in("aabbcc", fenced=[1]), stock("aabbcc", [1, 3, 3] * 20))
-    advice = load(text, voters=[1000]).recommend().findings[0]
+    stopped, advice = load(text, voters=[1000]).recommend().findings
+    assert (stopped.code, stopped.severity) == ("OFFLINE_BROKER", "warning")
     assert advice.message.endswith("In any case, broker 1 must be running") and "accept" not in advice.message
 
 

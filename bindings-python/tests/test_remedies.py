@@ -58,7 +58,8 @@ def test_a_peak_does_not_hide_an_end_state_that_apply_rejects(use, disk_codes):
     assert {code for code in codes(planned) if code.startswith("DISK_")} == disk_codes
     is_accepted = not adopted.validate(planned, for_apply=True).counts["error"]
     assert is_accepted == (not disk_codes)
-    assert (found.verdict == "fine") == is_accepted
+    assert (found.verdict, found.prefers_leader_canary) == ("fine", True)
+    assert ("DISK_NEARLY_FULL" not in codes(found.choices[0])) == is_accepted
     assert (cause(adopted.audit(), "ISOLATION_BROKEN").remedy is not None) == is_accepted
 
 

@@ -166,7 +166,7 @@ def test_a_bad_request_names_its_cause(call, field, words):
     assert raised.value.field == field and words in str(raised.value)
 
 
-def test_a_recommendation_is_not_fine_if_its_plan_can_overflow_a_disk():
+def test_a_peak_is_a_warning_of_the_plan_and_an_info_of_the_recommendation():
     larger = load(Path(__file__).parents[2] / "examples/notebook/cluster.json").add_brokers(12)
     document = json.loads(larger.after(larger.rebalance()).to_json())
     for disk in document["disks"]:
@@ -174,5 +174,6 @@ def test_a_recommendation_is_not_fine_if_its_plan_can_overflow_a_disk():
         disk |= {"totalBytes": 750 * 10**9, "usableBytes": 750 * 10**9 - used}
     cluster = load(document)
     found = cluster.recommend()
-    assert "DISK_PEAK" in cluster.adopt(found.choices[0]).isolate().findings
-    assert found.verdict == "findings" and "DISK_PEAK" in found.findings
+    for result, severity in ((cluster.adopt(found.choices[0]).isolate(), "warning"), (found, "info")):
+        assert {it.severity for it in result.findings if it.code == "DISK_PEAK"} == {severity}
+    assert found.verdict == "fine"

@@ -6,7 +6,7 @@ mod trial;
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    analysis::{Counts, FindingCode, InputFindings, NotChecked, is_shared, unknowns},
+    analysis::{InputFindings, NotChecked, is_shared, unknowns},
     api::{
         model::{
             cluster::ClusterModel,
@@ -30,13 +30,6 @@ use crate::{
 };
 
 const DEFAULT_EXPOSURE_PERCENT: u32 = 10;
-/// The findings of the first choice that the whole recommendation repeats.
-const NOT_FINE: [FindingCode; 4] = [
-    FindingCode::DiskNearlyFull,
-    FindingCode::DiskPeak,
-    FindingCode::DoubtfulBroker,
-    FindingCode::MoveBlocksWrites,
-];
 
 options! {
     /// Options for [`ClusterModel::recommend`].
@@ -98,12 +91,10 @@ impl ClusterModel<'_> {
         found.leader_canary =
             self.leader_canary(None, &options.exclude, Some(&self.matcher_of(options)?)).ok();
         found.notes.extend(self.unlisted_brokers_in_sync());
+        // Without these options, any canary will do, and the default limit is only for a pod.
+        let needs_pod = !options.include.is_empty() || options.pod_size.is_some();
+        found.conclude(needs_pod, options.max_exposure_percent);
         found.summarize(self.write_rates());
-        // `fine` promises that `apply` accepts the plan, that no disk can overflow, and that the pod has no doubtful broker.
-        let of_first = found.choices.iter().take(1).flat_map(|choice| &choice.findings);
-        found.findings.extend(of_first.filter(|it| NOT_FINE.contains(&it.code)).cloned());
-        found.counts = Counts::ordered(&mut found.findings);
-        found.verdict = found.counts.verdict();
         Ok(found)
     }
 

@@ -144,7 +144,8 @@ impl ClusterModel<'_> {
         findings.retain(|finding| !codes.contains(&finding.code));
         for cause in audit.causes.into_iter().filter(|cause| codes.contains(&cause.code)) {
             let message = format!("after the plan: {}", cause.message);
-            findings.push(Finding::new(cause.code, cause.severity, message).with_brokers(cause.brokers));
+            let severity = cause.severity.min(Severity::Warning);
+            findings.push(Finding::new(cause.code, severity, message).with_brokers(cause.brokers));
         }
         Ok(())
     }

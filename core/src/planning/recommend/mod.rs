@@ -27,4 +27,5 @@ pub(crate) mod search;
 mod strain;
 pub(crate) mod survey;
 pub(crate) mod trial;
+mod verdict;
 mod worth;

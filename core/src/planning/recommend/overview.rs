@@ -27,9 +27,14 @@ impl Recommendation {
         let doubts = OverviewLine::input_doubts(&self.notes);
         let keeps_current = self.choices.iter().any(|it| it.tradeoff == Tradeoff::Current);
         let recommended = self.choices.len();
+        let mut common = self.findings.clone();
+        // The result repeats the findings of the advised pod.
+        for repeated in self.choices.iter().take(1).flat_map(|choice| &choice.findings) {
+            common.retain(|it| it.message != repeated.message);
+        }
         let all = self.choices.iter_mut().chain(&mut self.nearest).chain(&mut self.current);
         for (at, choice) in all.enumerate() {
-            let mut findings: Vec<Finding> = self.findings.iter().chain(&choice.findings).cloned().collect();
+            let mut findings: Vec<Finding> = common.iter().chain(&choice.findings).cloned().collect();
             Counts::ordered(&mut findings);
             let state = match choice.tradeoff {
                 Tradeoff::Current if keeps_current => "keep",
@@ -54,13 +59,7 @@ impl Recommendation {
             choice.overview = Overview::new(headline, lines, not_checked.clone(), problems);
         }
         let best = self.choices.first();
-        let is_useful = |it: &&LeaderCanary| !it.partitions.is_empty() || it.topics.whole == 0;
-        let preferred = self
-            .leader_canary
-            .as_ref()
-            .filter(is_useful)
-            .filter(|_| best.is_none_or(RecommendedChoice::strains_brokers));
-        self.prefers_leader_canary = preferred.is_some();
+        let preferred = self.leader_canary.as_ref().filter(|_| self.prefers_leader_canary);
         let problems = Problems { findings: &self.findings, causes: &[] };
         self.overview = match (preferred, best) {
             (Some(canary), _) => {
@@ -71,7 +70,9 @@ impl Recommendation {
                 lines.extend(doubts);
                 Overview::new(headline, lines, not_checked, problems)
             }
-            (None, Some(best)) => best.overview.clone(),
+            (None, Some(RecommendedChoice { overview, .. })) => {
+                Overview::new(overview.headline.clone(), overview.lines.clone(), not_checked, problems)
+            }
             (None, None) => Overview::new(NO_POD.into(), doubts, not_checked, problems),
         };
     }
@@ -84,7 +85,7 @@ impl RecommendedChoice {
 
     /// Returns whether a new pod leaves the other brokers with too little space, or with much more data and traffic.
     /// A peak during the moves does not count, because `apply` paces them.
-    fn strains_brokers(&self) -> bool {
+    pub(super) fn strains_brokers(&self) -> bool {
         self.tradeoff != Tradeoff::Current
             && (self.warns_of(FindingCode::DiskNearlyFull) || self.warns_of(FindingCode::DiskGrowth))
     }

@@ -17,13 +17,13 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Recommendation {
-    /// The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that
-    /// `apply` accepts and that cannot overflow a disk.
+    /// The overall result: fine if the input is complete and the advice works. That is a leader canary, or a first choice
+    /// with no doubtful broker and a plan that `apply` accepts.
     pub verdict: Verdict,
     /// The number of findings of each severity.
     pub counts: Counts,
     /// Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings.
-    /// Those of the first choice that affect the verdict are repeated here.
+    /// If the first choice is advised, its findings are repeated here, where its trade-offs are infos.
     pub findings: Vec<Finding>,
     /// The name of the canary pod.
     pub pod: String,

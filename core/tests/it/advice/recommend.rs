@@ -143,7 +143,9 @@ fn a_topic_that_rules_out_every_pod_is_named_with_a_factor_that_works() {
         wide.add(dice, "everywhere", 1, factor);
         narrow.add(dice, "everywhere", 1, 6);
         let found = recommend(&wide, &json!({}));
-        let reason = warning(&found, "NO_WORKING_POD").unwrap();
+        let finding = items(&found["findings"]).iter().find(|it| it["code"] == "NO_WORKING_POD").unwrap();
+        assert_eq!((&finding["severity"], &found["prefersLeaderCanary"]), (&json!("info"), &json!(true)));
+        let reason = finding["message"].as_str().unwrap();
         assert!(
             reason.contains(&format!("everywhere (RF {factor})")) && reason.contains("is over 6"),
             "{reason}"

@@ -39,9 +39,11 @@ def write_recommendation(
     write_overview(page, overview, {"error": found.counts["error"], "warning": 0})
     if found.prefers_leader_canary and not canary:
         page.paragraph(f"not advised: {found.overview.headline}", Tone.BAD)
-    # The result repeats some warnings of the first choice.
-    repeated = found.choices[0].findings if found.choices else ()
-    findings = [it for it in found.findings if it not in repeated] + list(choice.findings if choice else ())
+    findings = list(found.findings)
+    if choice and not canary and (at > 0 or found.prefers_leader_canary):
+        # The result repeats the findings of the first choice, if that is advised.
+        repeated = {it.message for it in found.choices[0].findings}
+        findings = [it for it in findings if it.message not in repeated] + list(choice.findings)
     # Whether isolation is worth it matters more than any other finding.
     findings.sort(key=lambda it: (it.code != "LITTLE_BENEFIT", SEVERITIES.index(it.severity)))
     if findings or overview.not_checked:
