@@ -6,11 +6,11 @@ use alloc::{collections::BTreeSet, format, string::String, vec, vec::Vec};
 
 use crate::{
     analysis::{BrokerIndex, BrokerStatus, KafkaVersion, NotChecked},
-    cluster::{Broker, BrokerId, Cluster},
+    cluster::{Broker, BrokerId, Cluster, Rack},
     error::Error,
     placement::{Eligibility, EligibleSet},
     sorted_map::SortedMap,
-    state::{ClusterState, Marks, PlanGoal, Quorum, is_stopped_in_unknown_rack, takes_replicas},
+    state::{ClusterState, Marks, PlanGoal, Quorum, is_stopped_in_unknown_rack, missing, takes_replicas},
     value::brief,
 };
 
@@ -238,7 +238,12 @@ impl<'a> Judge<'a> {
     #[must_use]
     pub(crate) fn set_narrow(&self, set: usize, replicas: usize) -> Option<(usize, usize)> {
         let racks = self.sets.get(set).filter(|_| self.racks_known)?.racks;
-        (racks < replicas.min(self.racks)).then_some((racks, self.racks))
+        let could = replicas.min(self.racks);
+        let at_best = || {
+            let members = self.members(set).map_or(&[][..], BrokerIndex::ids);
+            self.most_racks_of(&missing(members, &self.marks.retiring))
+        };
+        (racks < could && at_best() < could).then_some((racks, self.racks))
     }
 
     /// Whether Kafka refuses a plan that names this broker, even for a replica that stays: if it is not registered, or,
@@ -316,7 +321,17 @@ impl<'a> Judge<'a> {
     pub fn narrow(&self, set: usize, replicas: &[BrokerId]) -> Option<(usize, usize)> {
         let racks = self.sets.get(set).filter(|_| self.racks_known)?.racks;
         let (has, could) = (self.racks_of(replicas), racks.min(replicas.len()));
-        (has < could).then_some((has, could))
+        if has >= could {
+            return None;
+        }
+        Some((self.most_racks_of(replicas), could)).filter(|(has, could)| has < could)
+    }
+
+    /// Returns how many racks these brokers are in at best. Each one whose rack is unknown may have its own.
+    fn most_racks_of(&self, brokers: &[BrokerId]) -> usize {
+        let mut known = brokers.to_vec();
+        known.retain(|id| self.broker(*id).is_some_and(|broker| broker.rack != Rack::Unknown));
+        self.racks_of(&known) + brokers.len() - known.len()
     }
 
     /// Returns the most replicas that one rack needs to hold, or `None` if every replica can have its own rack.
