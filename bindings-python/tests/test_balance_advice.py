@@ -30,7 +30,9 @@ def test_skew_that_the_racks_force_is_no_finding(racks):
     cluster = generate(2, racks, 40, 0.4).load()
     for planner in ("rebalance", "balance_leaders"):
         cluster = cluster.after(getattr(cluster, planner)())
-    assert "warning" not in findings(cluster.audit()).values()
+    audit = cluster.audit()
+    assert "warning" not in findings(audit).values()
+    assert all(", but " in it.message for it in audit.findings if it.code in ("LEADER_SKEW", "REPLICA_SKEW"))
 
 
 def test_skew_within_a_rack_is_measured_against_that_rack():
@@ -38,7 +40,7 @@ def test_skew_within_a_rack_is_measured_against_that_rack():
     cluster.replicas = {key: [1 if id <= 4 else id for id in ids] for key, ids in cluster.replicas.items()}
     loaded = cluster.load()
     (cause,) = [cause for cause in loaded.audit().causes if cause.code == "REPLICA_SKEW"]
-    assert (cause.severity, cause.brokers, cause.remedy_proven) == ("warning", (1,), False)
+    assert (cause.severity, cause.brokers, cause.remedy_proven) == ("info", (1,), False)
     assert "REPLICA_SKEW" not in findings(loaded.after(loaded.fill(broker_ids=cause.remedy.broker_ids)).audit())
 
 
@@ -49,7 +51,8 @@ def test_a_large_disk_may_hold_more_replicas():
         cluster.brokers[id].capacity *= 6
     loaded = cluster.load()
     even = loaded.after(loaded.rebalance(bytes_only=True))
-    assert findings(even.audit())["REPLICA_SKEW"] == "info"
+    (cause,) = [cause for cause in even.audit().causes if cause.code == "REPLICA_SKEW"]
+    assert (cause.severity, cause.advice, "cannot help" in cause.message) == ("info", None, False)
     assert even.fill(broker_ids=[2, 3, 5, 6, 8, 9]).summary.replicas_added == 0
 
 

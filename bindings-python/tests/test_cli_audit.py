@@ -59,7 +59,7 @@ class TestAudit:
     def test_what_is_wrong(self) -> None:
         ended = podstripe(*AILING)
         assert (ended.code, ended.err) == (1, "")
-        assert ended.out.startswith("findings: 2 problems that cause 3 errors and 6 warnings\n")
+        assert ended.out.startswith("findings: 2 problems that cause 6 errors and 3 warnings\n")
         assert "\nx availability    3 of 5 partitions are offline and 2 more under-replicated\n" in ended.out
         assert "\n  x error    OFFLINE_PARTITION          orders-0: " in ended.out
         assert "\n  a          3         3        0  fenced\n" in ended.out
@@ -135,8 +135,8 @@ class TestPreflight:
 
 @pytest.mark.parametrize(("fail_on", "code"), [("error", 0), ("warning", 1), ("never", 0)])
 def test_the_exit_code_follows_the_severity_that_is_chosen(fail_on: str, code: int) -> None:
-    # Uneven load is a warning; there is no error.
-    rows = [{"topic": "t", "partition": at, "replicas": [at % 2 + 1]} for at in range(60)]
+    # Mixed replication factors are a warning; there is no error.
+    rows = [{"topic": "t", "partition": at, "replicas": [1, 2][: at % 2 + 1]} for at in range(60)]
     current = json.dumps({"version": 1, "partitions": rows})
     job = ("audit", "--brokers", KIP, "--current", "-", "--fail-on", fail_on)
     assert podstripe(*job, stdin=current).code == code

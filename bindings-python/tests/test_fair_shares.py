@@ -29,8 +29,15 @@ def built_by_balance(racks, ratio, seed):
     return cluster, total
 
 
+def is_harmless(audit, code):
+    """Returns whether the bytes or the disks explain a skew, so that nothing should change."""
+    (cause,) = [it for it in audit.causes if it.code == code]
+    return (cause.severity, cause.advice) == ("info", None) and ", but " in cause.message
+
+
 def test_a_larger_disk_may_have_more_replicas():
-    assert codes(built_by_balance(UNEVEN, 4, seed=2)[0].audit(min_insync_replicas=1)) == {"REPLICA_SKEW": "info"}
+    audit = built_by_balance(UNEVEN, 4, seed=2)[0].audit(min_insync_replicas=1)
+    assert codes(audit) == {"REPLICA_SKEW": "info"} and is_harmless(audit, "REPLICA_SKEW")
 
 
 @pytest.mark.parametrize("ratio", [1, 1.5, 4])
@@ -72,7 +79,7 @@ def test_new_brokers_do_not_make_even_leaders_a_warning(on_new_broker):
     # Broker 1 leads many small partitions, and as many bytes as brokers 2 and 3.
     rows = [([1, 2, 3], GB)] * 100 + [([2, 3, 1], 10 * GB)] * 10 + [([3, 1, 2], 10 * GB)] * 10
     rows += [([2, 3, 4], 1)] * on_new_broker
-    assert codes(cluster_of("------", {"t": rows}).audit())["LEADER_SKEW"] == "info"
+    assert is_harmless(cluster_of("------", {"t": rows}).audit(), "LEADER_SKEW")
 
 
 def test_a_small_rack_that_must_hold_the_largest_topics_is_no_warning():
@@ -80,7 +87,7 @@ def test_a_small_rack_that_must_hold_the_largest_topics_is_no_warning():
     large = [Topic(f"large{at}", 30, 3, expected_bytes=600 * GB) for at in range(4)]
     small = [Topic(f"small{at}", 30, 2, expected_bytes=GB) for at in range(8)]
     audit = cluster.after(cluster.place(large + small, seed=1, balance=True)).audit(min_insync_replicas=1)
-    assert codes(audit)["REPLICA_SKEW"] == "info"
+    assert is_harmless(audit, "REPLICA_SKEW")
 
 
 @pytest.mark.parametrize("expected_bytes", [None, GB])
@@ -169,11 +176,12 @@ def test_moves_to_a_new_rack_spread_their_partitions(planner):
     assert len(widths) > 220 and set(widths) == {3}
 
 
-def test_a_plan_rates_uneven_counts_as_the_audit_of_its_result_does():
+def test_a_plan_warns_of_the_uneven_counts_that_an_audit_would_repair():
     small = [([1 + at % 2, 3], GB // 100) for at in range(90)]
     for size, severity in [(100 * GB, "info"), (GB // 100, "warning")]:
         cluster = cluster_of("---", {"small": small, "large": [([2, 3], size), ([3, 2], size), ([1, 2], size)]})
         rows = [{"topic": "small", "partition": at, "replicas": [1, 3]} for at in range(1, 90, 2)]
         plan = {"version": 1, "partitions": rows}
-        checked, audited = codes(cluster.validate(plan)), codes(cluster.after(plan).audit())
-        assert checked["LEADER_SKEW"] == audited["LEADER_SKEW"] == severity
+        assert codes(cluster.validate(plan))["LEADER_SKEW"] == severity
+        (cause,) = [it for it in cluster.after(plan).audit().causes if it.code == "LEADER_SKEW"]
+        assert (cause.severity, cause.remedy is not None) == ("info", severity == "warning")

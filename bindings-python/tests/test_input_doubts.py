@@ -137,7 +137,7 @@ def test_a_quorum_without_a_majority_is_named_in_audits_and_plans():
         cluster = load(text).take_down(down)
         plan = cluster.drain(down)
         for result in (cluster.audit(), plan, cluster.validate(plan)):
-            assert ("has no majority" in warnings(result).get("QUORUM_AT_RISK", "")) == is_lost
+            assert ("has no majority" in warnings(result).get("QUORUM_LOST", "")) == is_lost
 
 
 def test_fenced_brokers_whose_controllers_still_vote_keep_the_majority():

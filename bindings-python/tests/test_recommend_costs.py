@@ -41,8 +41,10 @@ def test_the_first_choice_is_small_and_agrees_with_an_audit(seed):
         assert best.drawback is None and all(other.drawback for other in choices[1:])
         adopted = cluster.adopt(best)
         audited = codes(adopted.after(adopted.isolate()).audit())
-        for code in ("DISK_SKEW", "DISK_USE_HIGH", "HOT_LEADER", "RACK_DEPENDENCY"):
+        for code in ("DISK_SKEW", "DISK_USE_HIGH", "HOT_LEADER", "LARGE_PARTITION", "RACK_DEPENDENCY"):
             audited.pop(code, None)
+        # A choice only warns of the disks that an audit calls errors.
+        audited = {code: "warning" if code == "DIRECTORY_NEARLY_FULL" else it for code, it in audited.items()}
         assert audited == {code: severity for code, severity in codes(best).items() if code in AUDITED}
 
 

@@ -160,6 +160,11 @@ const PHRASES: &[[&str; 3]] = &[
         "change-replication-factor cannot help",
     ],
     [
+        "with changeReplicationFactor, if",
+        "with change_replication_factor, if",
+        "with change-replication-factor, if",
+    ],
+    [
         "move replicas to them with fill",
         "move replicas to them with fill",
         "move replicas to them with podstripe fill",

@@ -2,6 +2,7 @@
 //! reports all ask [`Doubts`].
 
 use alloc::{collections::BTreeSet, vec::Vec};
+use core::cell::LazyCell;
 use serde::Serialize;
 
 use crate::{
@@ -9,7 +10,7 @@ use crate::{
     cluster::BrokerId,
     sorted_map::SortedMap,
     sorting::keep_only,
-    state::{ClusterState, Leader, Sizes},
+    state::{ClusterState, Leader, PartitionState, Sizes, TopicState},
 };
 
 /// A reason to prefer another broker.
@@ -171,17 +172,31 @@ fn without_directory(sizes: &Sizes) -> BTreeSet<BrokerId> {
     ids
 }
 
+/// Returns a test for the partitions of a topic that look like a reassignment without its marks: they have a replica out of
+/// sync, and more replicas than every partition that is in sync.
+pub(crate) fn may_hide_move(topic: &TopicState) -> impl Fn(&PartitionState) -> bool {
+    let usual = LazyCell::new(|| {
+        let settled = topic.partitions.iter().filter(|now| now.lagging().is_empty());
+        let lowest = || topic.partitions.iter().map(|now| now.replicas.len()).min();
+        settled.map(|now| now.replicas.len()).max().or_else(lowest).unwrap_or(0)
+    });
+    move |now| !now.lagging().is_empty() && !now.is_moving() && now.replicas.len() > *usual
+}
+
 /// Returns the brokers that should be in the ISR of some partition, and are in none.
 pub(crate) fn never_in_sync(current: &ClusterState) -> BTreeSet<BrokerId> {
     let partitions = current.topics.iter().flat_map(|topic| &topic.partitions);
-    let online = partitions.clone().filter(|now| now.leader != Leader::None);
+    let online = partitions.filter(|now| now.leader != Leader::None);
     let mut ids = BTreeSet::new();
-    for now in partitions {
-        // The last replica of an offline partition stays in its ISR.
-        if now.leader == Leader::None {
-            ids.extend(&now.replicas);
-        } else {
-            ids.extend(now.lagging());
+    for topic in &current.topics {
+        let may_be_moving = may_hide_move(topic);
+        for now in &topic.partitions {
+            // The last replica of an offline partition stays in its ISR.
+            if now.leader == Leader::None {
+                ids.extend(&now.replicas);
+            } else if !may_be_moving(now) {
+                ids.extend(now.lagging());
+            }
         }
     }
     if !ids.is_empty() {

@@ -45,8 +45,8 @@ pub use audit::leaders::BusiestLeader;
 pub(crate) use audit::leaders::Leadership;
 pub(crate) use audit::quorum::lost_quorum;
 pub(crate) use audit::relief::Relief;
-pub(crate) use audit::report::audit_with;
 pub use audit::report::{AuditOptions, audit};
+pub(crate) use audit::report::{BlindSpots, audit_with};
 pub use audit::result::{Audit, RackSpread};
 pub(crate) use audit::throttles::{idle_entries, idle_rates, leftover_rates};
 pub(crate) use audit::weak_spots::IDLE_PERCENT;
@@ -67,10 +67,10 @@ pub(crate) use brokers::totals::{Led, Totals};
 pub use bytes::Bytes;
 pub use causes::grouping::Cause;
 pub(crate) use causes::grouping::causes;
-pub(crate) use causes::messages::with_advice;
+pub(crate) use causes::messages::{MOVE_TO_ROOM, with_advice};
 pub use causes::remedy::Remedy;
 pub use doubts::DoubtfulBroker;
-pub(crate) use doubts::{Doubt, Doubts, never_in_sync};
+pub(crate) use doubts::{Doubt, Doubts, may_hide_move, never_in_sync};
 pub(crate) use hashes::hasher::TopicHasher;
 pub use hashes::hasher::{check_whole, group_hash, topic_hash};
 pub(crate) use hashes::racks::Racks;
@@ -152,6 +152,7 @@ pub(crate) use storage::sizes::DAY_SECONDS;
 pub use storage::{capacity::DiskLimits, current_use::FullestDirectory, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     current_use::{CurrentUse, failed_directories},
+    large_partition::large_partition,
     ledger::{COMFORTABLE_PERCENT, Ledger, Transfer},
     pods::PodDisks,
     projection::sizes_after,

@@ -9,7 +9,7 @@ use alloc::{
 };
 use core::fmt;
 
-use super::{answer::Unreachable, change::Change, pools::Pools};
+use super::{answer::Unreachable, change::Change, goal::Goal, pools::Pools};
 use crate::{
     analysis::{
         BrokerIndex, BrokerStatus, Doubt, END_DEPLOYMENT, Feasibility, Finding, FindingCode, Judge,
@@ -75,9 +75,15 @@ pub(super) struct Obstacles {
     pub(super) skips_all: bool,
     /// Partitions of tiered topics whose new replicas only follow.
     pub(super) tiered_followers: u64,
+    /// Whether the goal is to do without some brokers, which fewer replicas would allow too.
+    may_shrink: bool,
 }
 
 impl Obstacles {
+    pub(super) fn new(goal: &Goal) -> Self {
+        Self { may_shrink: matches!(goal, Goal::Drain(_) | Goal::Fix), ..Self::default() }
+    }
+
     /// Whether a partition may be changed at all; if not, it is noted why.
     pub(super) fn is_free(&mut self, topic: &TopicState, now: &PartitionState) -> bool {
         let (code, why) = if topic.marked_for_deletion {
@@ -201,7 +207,7 @@ impl Obstacles {
     /// Returns the first reason for which partitions miss the goal, without their number.
     pub(super) fn first_reason(&self, judge: &Judge<'_>) -> Option<String> {
         if let Some((set, factor)) = self.unreachable.keys().next() {
-            return Some(shortage(judge, *set, *factor));
+            return Some(shortage(judge, *set, *factor, self.may_shrink));
         }
         let skipped =
             self.left_alone.iter().next().map(|((_, why), whose)| format!("{}: {why}", whose.first));
@@ -224,7 +230,7 @@ impl Obstacles {
             findings.push(Finding::new(
                 FindingCode::TooFewBrokers,
                 Severity::Error,
-                too_few(judge, row, *set, to),
+                too_few(judge, row, *set, to, self.may_shrink),
             ));
         }
         for ((set, factor), partitions) in &self.outgrown {
@@ -287,7 +293,13 @@ fn whose(pod: Option<&str>, has_rules: bool) -> String {
 }
 
 /// What is missing, and what would do.
-fn too_few(judge: &Judge<'_>, row: &Unreachable, set: usize, to: Option<&[BrokerId]>) -> String {
+fn too_few(
+    judge: &Judge<'_>,
+    row: &Unreachable,
+    set: usize,
+    to: Option<&[BrokerId]>,
+    may_shrink: bool,
+) -> String {
     let Unreachable { pod, replication_factor, brokers, partitions } = row;
     let whose = whose(pod.as_deref(), !judge.eligibility().active_rules().is_empty());
     if let Some(to) = to {
@@ -298,12 +310,13 @@ fn too_few(judge: &Judge<'_>, row: &Unreachable, set: usize, to: Option<&[Broker
         };
         return format!("{} cannot move to {}, because {why}", count_of("partition", *partitions), named(to));
     }
-    let shortage = shortage(judge, set, usize::try_from(*replication_factor).unwrap_or(usize::MAX));
+    let shortage =
+        shortage(judge, set, usize::try_from(*replication_factor).unwrap_or(usize::MAX), may_shrink);
     format!("{} cannot reach the goal: {shortage}", count_of("partition", *partitions))
 }
 
 /// Says that a set has too few brokers for a replication factor, and in which racks it needs more.
-fn shortage(judge: &Judge<'_>, set: usize, factor: usize) -> String {
+fn shortage(judge: &Judge<'_>, set: usize, factor: usize, may_shrink: bool) -> String {
     let members = judge.members(set).map_or(&[][..], BrokerIndex::ids);
     let (takers, others): (Vec<BrokerId>, Vec<_>) = members.iter().partition(|id| judge.takes_replicas(**id));
     let racks_of = |ids: &[BrokerId]| -> BTreeSet<&str> {
@@ -331,8 +344,15 @@ fn shortage(judge: &Judge<'_>, set: usize, factor: usize) -> String {
             cheaper = format!("{cheaper}{action} {}, or ", named(&ids));
         }
     }
+    // A single replica is no way out, and a pod's topics have their other partitions elsewhere.
+    let lower = match takers.len() {
+        count @ 2.. if may_shrink && count < factor && !judge.confines(set) => format!(
+            ", or first lower the replication factor to {count} with changeReplicationFactor, if fewer copies are enough"
+        ),
+        _ => String::new(),
+    };
     format!(
-        "{} has {} that can take replicas, RF {factor}; {cheaper}add {}{place}",
+        "{} has {} that can take replicas, RF {factor}; {cheaper}add {}{place}{lower}",
         whose(judge.set(set).and_then(|set| set.pod.as_deref()), has_rules),
         count_of("broker", takers.len()),
         count_of("broker", missing)

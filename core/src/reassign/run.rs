@@ -22,9 +22,9 @@ use crate::{
     analysis::{
         Counts, CurrentUse, Diff, DiskUse, Finding, FindingCode, Judge, KafkaVersion, Known, Ledger,
         PlanOptions, Proposal, Purpose, Review, Severity, Sizes, by_name, hollow_in_plan, hollow_replicas,
-        is_shared, leaders_left_skewed, percent_tenths, plan_totals, topics_of, unknowns,
+        is_shared, large_partition, leaders_left_skewed, percent_tenths, plan_totals, topics_of, unknowns,
     },
-    cluster::BrokerId,
+    cluster::{Broker, BrokerId, Rack},
     error::{Error, are, count_of, listed, named},
     state::{ClusterState, NO_SIZES, PlacementDetails, Plan, PlanGoal, is_internal, missing},
 };
@@ -109,7 +109,7 @@ fn plan_within(
         is_unattended: input.is_unattended,
         budget: Budget::new(limits),
         changes: Vec::new(),
-        obstacles: Obstacles::default(),
+        obstacles: Obstacles::new(goal),
         last_topic: None.into(),
     };
     let mut rebalanced = None;
@@ -171,6 +171,7 @@ fn checked(
         version: input.known.version.or((kafka_version != KafkaVersion::NEWEST).then_some(kafka_version)),
         ..input.known
     };
+    let large = input.is_optional().then(|| large_partition(judge, current, sizes, &ledger)).flatten();
     let change =
         Proposal { disks: DiskUse::Before(ledger), purpose: Purpose::Plan, ..Proposal::new(&rows, &details) };
     let mut review = Review::of(change, &known)?;
@@ -180,12 +181,20 @@ fn checked(
             review.findings.retain(|it| it.code != FindingCode::RacksNarrow);
         }
         result.findings.extend(podless_bystanders(judge));
-        let disks = CurrentUse::new(input.disks);
-        review.findings.extend(disks.findings().filter(|finding| finding.code == FindingCode::DirectorySkew));
     }
-    // Even an empty plan claims that the racks are right.
-    if *goal == Goal::Fix && review.findings.iter().all(|it| it.code != FindingCode::RacksUnknown) {
-        review.findings.extend(unknowns::all_racks(judge).filter(|_| !input.limits.bytes_only));
+    if input.is_optional() {
+        review
+            .findings
+            .extend(CurrentUse::new(input.disks).left_full(&review.disks).into_iter().chain(large));
+    }
+    // Even an empty plan claims that the racks are right. Only the order of replicas does not depend on them.
+    if *goal != Goal::BalanceLeaders && review.findings.iter().all(|it| it.code != FindingCode::RacksUnknown)
+    {
+        review.findings.extend(unknowns::all_racks(judge));
+        if *goal == Goal::Fix && judge.knows_racks() {
+            let is_unknown = |broker: &Broker| broker.rack == Rack::Unknown && !broker.fenced;
+            review.findings.extend(unknowns::racks(judge.cluster().brokers(), is_unknown));
+        }
     }
     result.findings.extend(filled_unnamed(judge, input, &result));
     result.findings.extend(moved_by_cordon(judge, &result));

@@ -125,17 +125,22 @@ impl Audit {
             text = format!("{text}; some topics reject every write with acks=all");
             severity = Some(Severity::Error);
         }
+        if self.count(FindingCode::QuorumLost) > 0 {
+            text = format!("{text}; no leader can be elected");
+            severity = Some(Severity::Error);
+        }
         OverviewLine::new("availability", text).marked(severity)
     }
 
     /// Returns a line only if the quorum is at risk.
     fn quorum_line(&self) -> Option<OverviewLine> {
-        let finding = self.findings.iter().find(|it| it.code == FindingCode::QuorumAtRisk)?;
+        let codes = [FindingCode::QuorumAtRisk, FindingCode::QuorumLost];
+        let finding = self.findings.iter().find(|it| codes.contains(&it.code))?;
         let text = match finding.severity {
             Severity::Info if !finding.brokers.is_empty() => "a voter is retiring",
             Severity::Info => "one failure can take its majority",
-            _ if !finding.brokers.is_empty() => "no majority: what the stopped brokers lead stays offline",
-            _ => "a voter is down or behind",
+            Severity::Error => "no majority: what the stopped brokers lead stays offline",
+            Severity::Warning => "a voter is down or behind",
         };
         Some(OverviewLine::new("quorum", text).marked(Some(finding.severity)))
     }

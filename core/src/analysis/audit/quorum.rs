@@ -3,18 +3,17 @@
 use alloc::{format, string::String, vec, vec::Vec};
 
 use crate::{
-    analysis::{Finding, FindingCode, Judge, NotChecked, QuorumReach, Severity, retired_voters},
+    analysis::{
+        Finding, FindingCode, Judge, NotChecked, QuorumReach, Severity, retired_voters, with_replicas,
+    },
     cluster::BrokerId,
-    error::{listed, named, plural},
+    error::{listed, plural},
     state::{ClusterState, Quorum, missing},
     value::brief,
 };
 
 /// Reports the voters that are down, behind or retiring, or else a broker or rack that the majority depends on.
 pub(super) fn quorum_at_risk(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum) -> Option<Finding> {
-    if let Some(finding) = lost_quorum(judge, quorum) {
-        return Some(finding);
-    }
     let unhealthy = missing(&quorum.voters, &judge.healthy_voters(current, quorum));
     if !unhealthy.is_empty() {
         // It is no error, because the output of `--status` does not say which of the followers is behind.
@@ -35,20 +34,32 @@ pub(super) fn quorum_at_risk(judge: &Judge<'_>, current: &ClusterState, quorum: 
     Some(Finding::new(FindingCode::QuorumAtRisk, Severity::Info, message))
 }
 
-/// Warns if so many voters are stopped brokers that the others have no majority. The finding names those brokers.
-pub(crate) fn lost_quorum(judge: &Judge<'_>, quorum: &Quorum) -> Option<Finding> {
-    let mut down = quorum.voters.clone();
-    down.retain(|id| judge.broker(*id).is_some_and(|broker| broker.fenced));
+/// Reports a quorum that certainly has no majority, once the `failing` brokers are down too.
+pub(crate) fn lost_quorum(
+    judge: &Judge<'_>,
+    current: &ClusterState,
+    quorum: &Quorum,
+    failing: &[BrokerId],
+) -> Option<Finding> {
     // The controller of a combined node can still vote while its broker is fenced.
-    down.retain(|id| quorum.lagging.as_ref().is_none_or(|lagging| lagging.contains(id)));
+    let mut down = quorum.lagging.as_ref().unwrap_or(&quorum.voters).clone();
+    // The output of `--status` marks all followers if any is behind.
+    let has_leader = quorum.leader.is_some_and(|id| !failing.contains(&id) && !down.contains(&id));
+    if quorum.lagging.is_none() || has_leader && down.len() + 1 == quorum.voters.len() {
+        let has_brokers = !judge.index().ids().is_empty();
+        let unlisted = with_replicas(current, down.iter().filter(|id| has_brokers && !judge.is_up(**id)));
+        down.retain(|id| judge.broker(*id).map_or(unlisted.contains(id), |broker| broker.fenced));
+    }
+    let down = missing(&quorum.voters, &missing(&missing(&quorum.voters, &down), failing));
     if down.is_empty() || 2 * down.len() < quorum.voters.len() {
         return None;
     }
     let message = format!(
-        "without {}, the controller quorum has no majority, so Kafka can neither elect leaders nor run a plan",
-        named(&down)
+        "without node{} {}, the controller quorum has no majority, so Kafka can neither elect leaders nor run a plan",
+        plural(down.len()),
+        listed(&down)
     );
-    Some(Finding::new(FindingCode::QuorumAtRisk, Severity::Warning, message).with_brokers(down))
+    Some(Finding::new(FindingCode::QuorumLost, Severity::Error, message).with_brokers(down))
 }
 
 /// Names a voter, or else a rack, without which the quorum has no majority. The racks of dedicated controllers are unknown.

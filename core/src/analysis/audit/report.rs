@@ -18,7 +18,7 @@ use super::{
     failures::Failures,
     health::HealthCount,
     leaders::Leadership,
-    quorum::{quorum_at_risk, unchecked_quorum},
+    quorum::{lost_quorum, quorum_at_risk, unchecked_quorum},
     relief::Relief,
     result::Audit,
     skews,
@@ -32,7 +32,8 @@ use crate::{
         balance::SetCount,
         by_name, causes,
         causes::remedy::Aims,
-        failed_directories, incomplete_demotion, incomplete_drain, never_in_sync,
+        failed_directories, incomplete_demotion, incomplete_drain, large_partition, may_hide_move,
+        never_in_sync,
         partitions::{
             blocked_writes::has_too_few_replicas,
             checks::{About, PODLESS, VACUOUS, ignored_rules, mixed_factors, narrow_pod, needs_all_replicas},
@@ -61,12 +62,24 @@ pub struct AuditOptions {
     pub kafka_version: KafkaVersion,
 }
 
+/// What the input may not show.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct BlindSpots {
+    /// Whether a partition may be moving without a mark.
+    pub(crate) moves: bool,
+    /// Whether a broker may be listed although it has stopped.
+    pub(crate) stopped_brokers: bool,
+    /// Whether the listed brokers are only those that are running.
+    pub(crate) lists_live_brokers: bool,
+}
+
 /// Audits a cluster.
 ///
 /// # Errors
 /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
-    let mut audit = audit_with(state, judge, options, (None, &DiskLimits::default()), None)?;
+    let mut audit =
+        audit_with(state, judge, options, (None, &DiskLimits::default()), None, BlindSpots::default())?;
     audit.summarize(None);
     Ok(audit)
 }
@@ -78,9 +91,13 @@ pub(crate) fn audit_with(
     options: AuditOptions,
     (sizes, disks): (Option<&Sizes>, &DiskLimits),
     quorum: Option<&Quorum>,
+    blind: BlindSpots,
 ) -> Result<Audit, Error> {
-    let mut audit = Audit { findings: failed_directories(sizes).into_iter().collect(), ..Audit::default() };
-    let mut walk = Walk::new(judge, &mut audit);
+    let lost = quorum.and_then(|quorum| lost_quorum(judge, state, quorum, &[]));
+    let failed = failed_directories(sizes).map(|finding| Finding { severity: Severity::Error, ..finding });
+    let mut audit = Audit { findings: failed.into_iter().collect(), ..Audit::default() };
+    let mut walk = Walk::new(judge, &mut audit, blind);
+    walk.aims.is_quorum_lost = lost.is_some();
     let sizes = sizes.unwrap_or(&NO_SIZES);
     for topic in by_name(&state.topics) {
         walk.topic(topic, options, sizes)?;
@@ -91,7 +108,7 @@ pub(crate) fn audit_with(
     let doubts = &Doubts::new(judge, &out_of_sync, sizes, ledger);
     let aims = walk.end(options, Relief { judge, current: state, sizes, ledger, doubts });
     blame_stopped(&mut audit.findings, state, &aims.stopped);
-    audit.findings.extend(quorum.and_then(|quorum| quorum_at_risk(judge, state, quorum)));
+    audit.findings.extend(lost.or_else(|| quorum_at_risk(judge, state, quorum?)));
     let in_pod = quorum.and_then(|quorum| quorum_in_pod(state, judge, &judge.isolated_brokers(), quorum));
     audit.findings.extend(in_pod.map(|finding| Finding { severity: Severity::Info, ..finding }));
     audit.not_checked.extend(unchecked_quorum(judge, quorum));
@@ -99,6 +116,7 @@ pub(crate) fn audit_with(
     if audit.health.moving > 0 {
         audit.findings.extend(overflowing(judge, &Ledger::new(state, sizes, disks)));
     }
+    audit.findings.extend(large_partition(judge, state, sizes, ledger));
     audit.causes = causes(&mut audit.findings, Some(judge), Some(&aims));
     audit.counts = Counts::ordered(&mut audit.findings);
     audit.verdict = audit.counts.verdict();
@@ -137,12 +155,13 @@ struct Walk<'a> {
     lacks_min_isr: bool,
     /// Partitions that an election would give back to their preferred leader.
     electable: usize,
+    blind: BlindSpots,
     aims: Aims,
     out: &'a mut Audit,
 }
 
 impl<'a> Walk<'a> {
-    fn new(judge: &'a Judge<'a>, out: &'a mut Audit) -> Self {
+    fn new(judge: &'a Judge<'a>, out: &'a mut Audit, blind: BlindSpots) -> Self {
         let (brokers, eligibility) = (judge.cluster().brokers(), judge.eligibility());
         ignored_rules(judge, &mut out.findings);
         let findings = &mut out.findings;
@@ -180,6 +199,7 @@ impl<'a> Walk<'a> {
             short_replicas: ShortReplicas::default(),
             lacks_min_isr: false,
             electable: 0,
+            blind,
             aims: Aims::default(),
             out,
         }
@@ -193,9 +213,18 @@ impl<'a> Walk<'a> {
         let min_isr = known.unwrap_or(1);
         let (mut fewest, is_exempt) = (usize::MAX, self.judge.eligibility().exempts(&topic.name));
         let mut factors = Factors::default();
+        let may_be_moving = may_hide_move(topic);
         for now in &topic.partitions {
             let target = now.target();
-            factors.add(target.len());
+            // Such a list may have both the old and the new replicas, so it says nothing about the factor or the racks.
+            let is_inflated = self.blind.moves
+                && may_be_moving(now)
+                && now.lagging().iter().any(|id| self.judge.is_up(*id));
+            if is_inflated {
+                self.aims.copying.extend(now.lagging().into_iter().filter(|id| self.judge.is_up(*id)));
+            } else {
+                factors.add(target.len());
+            }
             let row = Row {
                 topic: &topic.name,
                 partition: now.partition,
@@ -206,7 +235,8 @@ impl<'a> Walk<'a> {
             // Nearly every partition has a rack for each replica, which settles several checks at once.
             let has_own_racks =
                 self.judge.knows_racks() && self.judge.racks_of(&now.replicas) == now.replicas.len();
-            let is_best_spread = self.placement(&row, &now.removing, is_exempt, has_own_racks)?;
+            let is_best_spread =
+                self.placement(&row, &now.removing, is_exempt, has_own_racks, is_inflated)?;
             let condition = self.health(&row, now, min_isr, options.kafka_version);
             fewest = fewest.min(condition.assigned);
             self.failures.add(now, &condition, has_own_racks, is_best_spread);
@@ -248,6 +278,7 @@ impl<'a> Walk<'a> {
         leaving: &[BrokerId],
         is_exempt: bool,
         has_own_racks: bool,
+        is_inflated: bool,
     ) -> Result<bool, Error> {
         let (judge, out) = (self.judge, &mut *self.out);
         let set = judge.set_for(row.topic, row.partition)?;
@@ -274,7 +305,7 @@ impl<'a> Walk<'a> {
                 leaving,
             );
         }
-        let is_narrow = !has_own_racks && judge.knows_racks() && about.narrow(judge, set);
+        let is_narrow = !has_own_racks && !is_inflated && judge.knows_racks() && about.narrow(judge, set);
         if judge.knows_racks() {
             out.racks.partitions += 1;
             *out.racks.narrow.get_or_insert_default() += u64::from(is_narrow);
@@ -292,7 +323,10 @@ impl<'a> Walk<'a> {
         version: KafkaVersion,
     ) -> Condition {
         let is_live = |id| self.judge.is_up(id);
-        let condition = Condition::of(now, min_isr, is_live);
+        let mut condition = Condition::of(now, min_isr, is_live);
+        // Only a controller can replace a leader that has stopped.
+        condition.leaderless |=
+            self.aims.is_quorum_lost && matches!(now.leader, Leader::Broker(id) if !is_live(id));
         self.health.add(&condition, now.leader != Leader::Unknown, version);
         let may_lead = |id| is_live(id) && !self.judge.marks().contains(id);
         self.electable += usize::from(!condition.reassigning && is_electable(now, &now.replicas, may_lead));
@@ -335,6 +369,7 @@ impl<'a> Walk<'a> {
     /// What there is to say of brokers and sets, when all partitions are counted.
     fn end(mut self, options: AuditOptions, cluster: Relief<'_>) -> Aims {
         self.not_checked();
+        self.explain_silent(cluster);
         if self.out.isolation.violations == 0 {
             self.out.findings.extend(idle_pods(self.judge, &self.ruled_replicas));
         }
@@ -387,10 +422,29 @@ impl<'a> Walk<'a> {
             }
             findings.push(Finding::new(FindingCode::LeadersNotPreferred, Severity::Info, message));
         }
-        self.aims.stopped = cluster.doubts.brokers_with(Doubt::LooksStopped);
         self.aims.brokers = self.judge.index().ids().len() as u64;
         self.aims.replication_factor = options.replication_factor.map(|factor| factor as u64);
         self.aims
+    }
+
+    /// Decides whether the brokers that have no replica in sync have stopped, or may be new and still copying.
+    fn explain_silent(&mut self, cluster: Relief<'_>) {
+        let mut silent = cluster.doubts.brokers_with(Doubt::LooksStopped);
+        // `kafka-topics`, which states the replication factors, marks reassignments.
+        let marks_moves = cluster.current.topics.iter().any(|topic| topic.replication_factor.is_some());
+        let is_online = self.health.health().offline == Some(0);
+        if self.blind.moves && self.blind.lists_live_brokers && !marks_moves && is_online {
+            self.aims.copying.extend(silent.drain(..));
+        }
+        self.out.not_checked.extend((!self.aims.copying.is_empty()).then_some(NotChecked::REASSIGNMENTS));
+        // A broker that reports its logs is running.
+        for id in silent.iter().filter(|id| self.blind.stopped_brokers && !cluster.sizes.brokers.contains(id))
+        {
+            let message = format!("broker {id} has no replica in sync, so it looks stopped");
+            let finding = Finding::new(FindingCode::OfflineBroker, Severity::Error, message);
+            self.out.findings.push(finding.with_brokers([*id].into()));
+        }
+        self.aims.stopped = silent;
     }
 }
 
@@ -411,7 +465,7 @@ fn add_host(host: &Host<'_>, has_rules: bool, findings: &mut Vec<Finding>) {
     };
     if broker.fenced {
         let state = if broker.in_controlled_shutdown { "shutting down" } else { "fenced" };
-        say(FindingCode::OfflineBroker, Severity::Warning, &format!("is {state}"));
+        say(FindingCode::OfflineBroker, Severity::Error, &format!("is {state}"));
     }
     if has_rules && broker.pod.is_none() {
         say(FindingCode::PodlessBroker, Severity::Warning, PODLESS);

@@ -36,10 +36,12 @@ pub(super) fn check(
         for skew in count.skews(cluster.judge, set) {
             let mut finding = skew.finding(cluster.judge, set);
             let is_harmless = bytes.excuse(&skew, &mut finding);
-            findings.push(finding);
+            // Uneven counts are untidy, but stop no client.
+            findings.push(Finding { severity: Severity::Info, ..finding });
             if is_harmless {
                 continue;
             }
+            aims.skews.push(skew.code);
             if skew.code == FindingCode::LeaderSkew {
                 aims.can_balance_leaders |= cluster.evens(&skew, true);
             } else if let Some(internal) = [false, true].into_iter().find(|it| cluster.evens(&skew, *it)) {

@@ -19,7 +19,7 @@ pub(super) fn overflowing(judge: &Judge<'_>, ledger: &Ledger) -> Option<Finding>
     ids.retain(|id| ledger.room(*id, 100).is_some_and(|room| room < 0));
     let message = format!("the copies in progress do not fit on {}; cancel them, or free space", named(&ids));
     (!ids.is_empty())
-        .then(|| Finding::new(FindingCode::DiskNearlyFull, Severity::Warning, message).with_brokers(ids))
+        .then(|| Finding::new(FindingCode::DiskNearlyFull, Severity::Error, message).with_brokers(ids))
 }
 
 /// Reports a topic that has partitions with one replica, if the cluster has a broker for another.

@@ -4,6 +4,7 @@ pub(super) mod counts;
 pub(super) mod disjoint_sets;
 pub(super) mod group_coordinators;
 pub(super) mod indirect;
+mod lost_quorum;
 mod overview;
 pub(crate) mod report;
 pub(super) mod topic_conditions;

@@ -14,6 +14,7 @@ use crate::{
     analysis::{
         NotChecked, Overview, OverviewFigure, OverviewLine, Radius, SetRadius, Severity, Share, size_text,
     },
+    cluster::BrokerId,
     error::{count_of, listed, named},
     placement::IsolationRule,
     value::brief,
@@ -32,8 +33,20 @@ impl BlastRadius {
         format!("{} can affect {} of {all} ({}%)", set.subject(), hosted.part, hosted.percent())
     }
 
-    /// Writes the overview, once all else is complete.
-    pub(crate) fn summarize(&mut self, rules: &[IsolationRule], not_checked: Vec<NotChecked>) {
+    /// Writes the overview, once all else is complete. `stops_quorum` says whether the quorum needs some brokers.
+    pub(crate) fn summarize(
+        &mut self,
+        rules: &[IsolationRule],
+        not_checked: Vec<NotChecked>,
+        stops_quorum: &dyn Fn(&[BrokerId]) -> bool,
+    ) {
+        let harm = |brokers: &[BrokerId], offline: Share, below_min_isr, fails: &str| {
+            if stops_quorum(brokers) {
+                format!("quorum lost, at least {} offline and no elections if {fails}", offline.part)
+            } else {
+                harm(offline, below_min_isr, fails, &not_checked)
+            }
+        };
         let mut lines = Vec::new();
         let headline = if let (Some(set), Some(radius)) = (&self.set, &self.radius) {
             add_own_lines(&mut lines, set, radius);
@@ -49,10 +62,12 @@ impl BlastRadius {
                 self.exposure(),
                 writes.unwrap_or_default(),
                 radius.led.part,
-                harm(radius.offline, radius.below_min_isr, fails, &not_checked)
+                harm(&set.brokers, radius.offline, radius.below_min_isr, fails)
             )
         } else {
-            self.compare_sets(&mut lines, rules, &not_checked)
+            self.compare_sets(&mut lines, rules, &|set| {
+                harm(&set.brokers, set.offline, set.below_min_isr, "it fails")
+            })
         };
         if !self.podless.is_empty() {
             let text = format!("{}, so eligible for the partitions of every pod", named(&self.podless));
@@ -68,7 +83,7 @@ impl BlastRadius {
         &self,
         lines: &mut Vec<OverviewLine>,
         rules: &[IsolationRule],
-        not_checked: &[NotChecked],
+        harm: &dyn Fn(&SetRadius) -> String,
     ) -> String {
         let line = |label, set: &SetRadius| {
             let text = format!(
@@ -76,7 +91,7 @@ impl BlastRadius {
                 brief(set.name.as_deref().unwrap_or_default()),
                 count_of("partition", set.hosted.part),
                 set.hosted.percent(),
-                harm(set.offline, set.below_min_isr, "it fails", not_checked)
+                harm(set)
             );
             OverviewLine::new(label, text)
         };

@@ -33,7 +33,7 @@ use core::cmp::Reverse;
 use serde::Serialize;
 
 use super::{
-    messages::{START_OR_CHECK, START_OR_ELECT, START_OR_LOSE, advice, several},
+    messages::{START_OR_CHECK, START_OR_ELECT, START_OR_LOSE, START_VOTERS, advice, several},
     remedy::{Aims, Remedy, remedy},
 };
 use crate::{
@@ -154,7 +154,9 @@ pub(crate) fn causes(findings: &mut [Finding], judge: Option<&Judge<'_>>, aims: 
             {
                 FindingCode::LogDirectoryFailed
             }
-            FindingCode::OfflinePartition if finding.brokers.iter().any(|id| stopped.contains(id)) => {
+            FindingCode::OfflinePartition | FindingCode::OfflineBroker
+                if finding.brokers.iter().any(|id| stopped.contains(id)) =>
+            {
                 FindingCode::ReplicasLagging
             }
             cause => cause,
@@ -340,14 +342,31 @@ impl<'f> Group<'f> {
             self.brokers.iter().map(|(id, count)| (*id, *count)).collect();
         brokers.order_by_key(|(_, count)| Reverse(*count));
         let brokers: Vec<BrokerId> = brokers.into_iter().map(|(id, _)| id).collect();
-        let mut stopped = aims.map(|aims| aims.stopped.clone()).unwrap_or_default();
-        stopped.retain(|id| self.code == FindingCode::ReplicasLagging && brokers.contains(id));
-        let (mut message, mut advice) = (self.message(&brokers, aims.is_some()), self.advice(aims.is_some()));
-        if !stopped.is_empty() {
-            let look = if stopped.len() == 1 { "looks" } else { "look" };
-            message =
-                format!("{message}; {} {look} stopped, because no replica there is in sync", named(&stopped));
-            advice = Some(START_OR_CHECK);
+        let (mut message, mut advice) = (self.message(&brokers, aims.is_some()), self.advice(aims));
+        if let Some(aims) = aims.filter(|_| self.code == FindingCode::ReplicasLagging) {
+            if !aims.copying.is_empty() {
+                let copying = Vec::from_iter(aims.copying.iter().copied());
+                message = format!("{message}; a reassignment may still be copying to {}", named(&copying));
+                advice = Some("audit a snapshot, which shows reassignments, or wait for the copy");
+            }
+            let mut stopped = aims.stopped.clone();
+            stopped.retain(|id| brokers.contains(id));
+            if !stopped.is_empty() {
+                let (stopped, look) = (named(&stopped), if stopped.len() == 1 { "looks" } else { "look" });
+                message = format!("{message}; {stopped} {look} stopped, because no replica there is in sync");
+                advice = Some(START_OR_CHECK);
+            }
+        }
+        if let Some(factor) = aims.and_then(|aims| aims.replication_factor)
+            && self.code == FindingCode::ReplicationFactor
+        {
+            if self.topics.len() > 1 {
+                message = format!(
+                    "{} topics do not have the expected replication factor of {factor}",
+                    self.topics.len()
+                );
+            }
+            advice = Some("change the replication factor to the expected one");
         }
         Cause {
             code: self.code,
@@ -364,9 +383,13 @@ impl<'f> Group<'f> {
     }
 
     /// Returns the suggested fix. An audit is about the cluster as it is, and every other check about a change.
-    fn advice(&self, is_audit: bool) -> Option<&'static str> {
+    fn advice(&self, aims: Option<&Aims>) -> Option<&'static str> {
+        let is_audit = aims.is_some();
         let is_down = matches!(self.code, FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced);
         if is_down && self.codes.contains_key(&FindingCode::OfflinePartition) {
+            if aims.is_some_and(|aims| aims.is_quorum_lost) {
+                return Some(START_VOTERS);
+            }
             return Some(if self.has_stale_replica { START_OR_ELECT } else { START_OR_LOSE });
         }
         if !is_audit && self.code == FindingCode::RacksNarrow {
@@ -378,6 +401,11 @@ impl<'f> Group<'f> {
         }
         if is_audit && self.code == FindingCode::IsolationBroken {
             return Some("move the replicas to brokers that the rules allow");
+        }
+        let is_skew = matches!(self.code, FindingCode::LeaderSkew | FindingCode::ReplicaSkew);
+        // The message says why nothing should change.
+        if is_skew && aims.is_some_and(|aims| !aims.skews.contains(&self.code)) {
+            return None;
         }
         if !is_audit && is_down {
             return Some("start the broker, or use another one in the plan");

@@ -105,11 +105,21 @@ pub(crate) const START_OR_LOSE: &str =
 /// The way out if a broker is listed as running, and none of its replicas is in sync.
 pub(crate) const START_OR_CHECK: &str = "start the broker, and keep its disks. If it is running, check its disks, network and replication throttle";
 
+/// The way out if partitions are offline only because no leader can be elected.
+pub(crate) const START_VOTERS: &str = "start the stopped voters, and keep their disks";
+
+/// The way out if a rebalance relieves a disk.
+pub(crate) const MOVE_TO_ROOM: &str = "move replicas to brokers that have more room";
+
 /// Returns the suggested fix for a cause.
 pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
     Some(match code {
         FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced => {
             "start the broker. If it will not return, move its replicas to other brokers"
+        }
+        FindingCode::QuorumLost => START_VOTERS,
+        FindingCode::LargePartition => {
+            "shorten the topic's retention, or spread its records over more partitions"
         }
         FindingCode::BrokerShuttingDown => "wait until the broker is back",
         FindingCode::BrokerCordoned => "uncordon a log directory of the broker, or use another broker",
@@ -152,9 +162,10 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
-        FindingCode::DirectoryNearlyFull | FindingCode::DiskSkew | FindingCode::DiskUseHigh => {
-            "move replicas to brokers that have more room"
+        FindingCode::DirectoryNearlyFull => {
+            "delete data, add disk space, or move more replicas to other brokers"
         }
+        FindingCode::DiskSkew | FindingCode::DiskUseHigh => MOVE_TO_ROOM,
         FindingCode::UnderusedBroker => "move replicas there, unless you are removing brokers",
         FindingCode::DirectorySkew => {
             "move replicas between the directories with kafka-reassign-partitions; no planner does"

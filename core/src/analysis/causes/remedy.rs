@@ -80,6 +80,12 @@ pub(crate) struct Aims {
     pub(crate) usual_factors: Vec<(String, u64)>,
     /// The brokers that are listed as running, and look stopped.
     pub(crate) stopped: Vec<BrokerId>,
+    /// The running brokers that may be out of sync only because of a reassignment that the input does not show.
+    pub(crate) copying: BTreeSet<BrokerId>,
+    /// The codes of the skews that neither the bytes nor the disks explain.
+    pub(crate) skews: Vec<FindingCode>,
+    /// Whether the controller quorum has no majority.
+    pub(crate) is_quorum_lost: bool,
     /// The number of registered brokers.
     pub(crate) brokers: u64,
 }

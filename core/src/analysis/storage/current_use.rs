@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::ledger::{BrokerDisk, COMFORTABLE_PERCENT};
 use crate::{
-    analysis::{DiskLimits, Finding, FindingCode, Judge, NotChecked, Severity, Share},
+    analysis::{DiskLimits, Finding, FindingCode, Judge, NotChecked, Severity, Share, percent_tenths},
     cluster::BrokerId,
     error::{listed, named},
     sorting::OrderBy as _,
@@ -75,7 +75,7 @@ impl<'a> CurrentUse<'a> {
     }
 
     /// Returns a finding for each broker with a directory above the limit: `DIRECTORY_SKEW` if another of its
-    /// directories has room, and otherwise `DIRECTORY_NEARLY_FULL`.
+    /// directories has room, and otherwise `DIRECTORY_NEARLY_FULL`. It is an error if the default limit is exceeded too.
     pub(crate) fn findings(&self) -> impl Iterator<Item = Finding> {
         self.brokers.iter().filter_map(|(id, directories)| {
             let is_full = |it: &&Directory<'_>| it.is_above(self.limit_percent);
@@ -87,8 +87,32 @@ impl<'a> CurrentUse<'a> {
                 Some(other) => (FindingCode::DirectorySkew, format!("{message} while {}", other.describe())),
                 None => (FindingCode::DirectoryNearlyFull, message),
             };
-            Some(Finding::new(code, Severity::Warning, message).with_brokers([*id].into()))
+            let is_filling = directories.iter().any(|it| it.is_above(COMFORTABLE_PERCENT));
+            let severity = if is_filling { Severity::Error } else { Severity::Warning };
+            Some(Finding::new(code, severity, message).with_brokers([*id].into()))
         })
+    }
+
+    /// Warns of the disks that are still above the limit after a plan. An error would block the plan that relieves others.
+    pub(crate) fn left_full(&self, after: &[BrokerDisk]) -> Vec<Finding> {
+        let (mut findings, mut full) = (Vec::new(), Vec::new());
+        let is_relieved = |id: &BrokerId| {
+            let percent = after.iter().find(|it| it.broker == *id).and_then(|it| it.percent_after.as_deref());
+            percent.is_some_and(|it| percent_tenths(it) <= i128::from(self.limit_percent) * 10)
+        };
+        for finding in self.findings() {
+            if finding.code == FindingCode::DirectorySkew {
+                findings.push(Finding { severity: Severity::Warning, ..finding });
+            } else {
+                full.extend(finding.brokers.into_iter().filter(|id| !is_relieved(id)));
+            }
+        }
+        if !full.is_empty() {
+            let message = format!("disks stay over {}% full on {}", self.limit_percent, named(&full));
+            let finding = Finding::new(FindingCode::DirectoryNearlyFull, Severity::Warning, message);
+            findings.push(finding.with_brokers(full));
+        }
+        findings
     }
 
     /// Returns the fullest directory. Among equals, it returns the first.
@@ -108,7 +132,7 @@ impl<'a> CurrentUse<'a> {
         self.limit_percent.saturating_sub(MARGIN_PERCENT)
     }
 
-    /// Reports the brokers that are close to the limit, unless one is over it and has a warning.
+    /// Reports the brokers that are close to the limit, unless one is over it and has its own finding.
     pub(crate) fn high_use(&self) -> Option<Finding> {
         let above = |percent| -> Vec<BrokerId> {
             let full = self.brokers.iter().filter(|(_, all)| all.iter().any(|it| it.is_above(percent)));
@@ -120,7 +144,7 @@ impl<'a> CurrentUse<'a> {
             return None;
         }
         let message = format!(
-            "disks are over {high}% full on {}; warnings start above {}%",
+            "disks are over {high}% full on {}; the limit is {}%",
             named(&brokers),
             self.limit_percent
         );

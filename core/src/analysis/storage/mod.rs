@@ -6,6 +6,7 @@ pub(super) mod current_use;
 mod directories;
 pub(super) mod growth;
 pub(super) mod hollow;
+pub(super) mod large_partition;
 pub(super) mod ledger;
 pub(super) mod pods;
 pub(super) mod projection;

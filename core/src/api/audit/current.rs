@@ -89,9 +89,16 @@ impl ClusterModel<'_> {
             replication_factor: options.replication_factor.map(|factor| factor as usize),
             kafka_version: self.kafka_version(),
         };
+        let lists_live_brokers = self.details.lacks(Fact::FencedBrokers);
+        let blind = analysis::BlindSpots {
+            moves: self.details.lacks(Fact::Reassignments) || self.known(None, None).is_listing,
+            stopped_brokers: self.scope.hides_fenced && !lists_live_brokers,
+            lists_live_brokers,
+        };
         let mut audit = cluster.judged(|judge| {
             let quorum = self.details.quorum.as_ref();
-            let mut audit = analysis::audit_with(current, judge, options, (self.sizes(), &limits), quorum)?;
+            let mut audit =
+                analysis::audit_with(current, judge, options, (self.sizes(), &limits), quorum, blind)?;
             audit.not_checked.extend(disks.not_checked(judge));
             Ok(audit)
         })?;
@@ -99,6 +106,7 @@ impl ClusterModel<'_> {
             // A throttle may belong to a reassignment that the input cannot show.
             audit.findings.retain(|it| it.code != FindingCode::ThrottleLeftBehind);
             audit.causes.retain(|it| it.code != FindingCode::ThrottleLeftBehind);
+            audit.not_checked.retain(|it| *it != NotChecked::REASSIGNMENTS);
             audit.not_checked.push(NotChecked::REASSIGNMENTS);
         } else {
             // A rate may be a standing policy, which a snapshot does not tell from a leftover.

@@ -8,8 +8,8 @@ use alloc::{collections::BTreeSet, format, string::String, sync::Arc, vec::Vec};
 use super::current::AuditOptions;
 use crate::{
     analysis::{
-        Audit, Cache, Cause, CurrentUse, Finding, FindingCode, Ledger, Relief, Remedy, Severity,
-        spans_fewer_racks,
+        Audit, Cache, Cause, CurrentUse, Finding, FindingCode, Ledger, MOVE_TO_ROOM, Relief, Remedy,
+        Severity, spans_fewer_racks,
     },
     api::{model::cluster::ClusterModel, options::PlanOptions, reassign::planners::Task},
     error::{Error, joined},
@@ -28,6 +28,15 @@ const BLOCKING: [FindingCode; 5] = [
     FindingCode::MoveBlocksWrites,
     FindingCode::SuspectBroker,
     FindingCode::UnavailableBroker,
+];
+
+/// The errors of an audit that are at most warnings in a plan, so that they do not rule one out.
+const REPAIRABLE: [FindingCode; 5] = [
+    FindingCode::DirectoryNearlyFull,
+    FindingCode::DirectorySkew,
+    FindingCode::DiskNearlyFull,
+    FindingCode::LogDirectoryFailed,
+    FindingCode::OfflineBroker,
 ];
 
 /// Why a remedy does not work now.
@@ -62,10 +71,8 @@ impl ClusterModel<'_> {
             _ if is_about_disks => Remedy::even_bytes(),
             (Some(remedy), _) => remedy,
             // The planner also finds chains of changes, which the audit's own check does not.
-            (None, FindingCode::LeaderSkew) if is_small && cause.severity > Severity::Info => {
-                Remedy::even_leaders()
-            }
-            (None, FindingCode::LeaderSkew | FindingCode::ReplicaSkew) if cause.severity > Severity::Info => {
+            (None, FindingCode::LeaderSkew) if is_small && cause.advice.is_some() => Remedy::even_leaders(),
+            (None, FindingCode::LeaderSkew | FindingCode::ReplicaSkew) if cause.advice.is_some() => {
                 let place =
                     self.cluster.judged(|judge| Ok(cause.brokers.first().map(|id| judge.place_of(*id))))?;
                 return Err(Obstacle(format!(
@@ -74,12 +81,16 @@ impl ClusterModel<'_> {
                 )));
             }
             // The message says why nothing should change.
-            (None, FindingCode::LeaderSkew | FindingCode::ReplicaSkew | FindingCode::LeadersNotPreferred) => {
+            (None, FindingCode::LeadersNotPreferred) => {
                 cause.advice = None;
                 return Ok(());
             }
             (None, _) => return Ok(()),
         };
+        if let Some(first) = audit.causes.iter().find(|it| it.code == FindingCode::QuorumLost) {
+            cause.postpone_remedy(first);
+            return Ok(());
+        }
         cause.remedy_proven = Some(match remedy.call {
             // The finding counts only the partitions that an election changes.
             "elect" => true,
@@ -90,13 +101,14 @@ impl ClusterModel<'_> {
                 }
                 if is_about_disks {
                     remedy = self.freeing_disk(cause.code, &audit.findings, options)?;
+                    cause.advice = Some(MOVE_TO_ROOM);
                 }
                 if is_small {
                     self.accepted_plan(&self.task_of(&remedy, options)?)?;
                 }
                 false
             }
-            _ => self.clears(&remedy, cause, options, is_small)?,
+            _ => self.clears(&remedy, cause, harm_of(cause, audit), options, is_small)?,
         });
         cause.remedy = Some(remedy);
         Ok(())
@@ -167,10 +179,12 @@ impl ClusterModel<'_> {
     }
 
     /// Plans a remedy that replaces replicas, and audits the result. Returns whether it is proven to clear the cause.
+    /// It must add no harm above `severity`.
     fn clears(
         &self,
         remedy: &Remedy,
         cause: &mut Cause,
+        severity: Severity,
         options: &AuditOptions,
         is_small: bool,
     ) -> Result<bool, Obstacle> {
@@ -193,10 +207,7 @@ impl ClusterModel<'_> {
         let is_new = |it: &&Finding| {
             let is_same =
                 |old: &Finding| (old.code, &old.topic, old.partition) == (it.code, &it.topic, it.partition);
-            // More replicas only reveal uneven leaders, which have a cheap remedy of their own.
-            it.severity > cause.severity
-                && it.code != FindingCode::LeaderSkew
-                && !before.findings.iter().any(is_same)
+            harm(it) > severity && !before.findings.iter().any(is_same)
         };
         if let Some(worse) = after.findings.iter().find(is_new) {
             let otherwise = || format!("it would cause a worse problem: {}", worse.message);
@@ -245,6 +256,21 @@ impl ClusterModel<'_> {
     }
 }
 
+/// Returns the severity that a finding of an audit has for a plan.
+fn harm(finding: &Finding) -> Severity {
+    if REPAIRABLE.contains(&finding.code) {
+        finding.severity.min(Severity::Warning)
+    } else {
+        finding.severity
+    }
+}
+
+/// Returns the highest [`harm`] among the findings of a cause.
+fn harm_of(cause: &Cause, audit: &Audit) -> Severity {
+    let own = audit.findings.iter().filter(|finding| finding.cause == Some(cause.code));
+    own.map(harm).max().unwrap_or(cause.severity)
+}
+
 /// Returns the cause that must be resolved before a remedy that evens out load.
 ///
 /// Such a plan would inherit the errors of the partitions that it touches, or block their writes. Misplaced replicas are no
@@ -254,7 +280,7 @@ fn more_urgent<'a>(remedy: &Remedy, audit: &'a Audit) -> Option<&'a Cause> {
         FindingCode::IsolationBroken => false,
         // An empty broker may be meant to replace one that is down. Filling it first would copy the data twice.
         FindingCode::BrokerFenced if remedy.call == "fill" => true,
-        _ => cause.severity == Severity::Error,
+        _ => harm_of(cause, audit) == Severity::Error,
     };
     audit.causes.iter().find(is_first)
 }

@@ -15,7 +15,7 @@ use crate::{
         },
         request::{adapter::adapter, broker_set::Failing, declared::Signature, parts},
     },
-    cluster::Cluster,
+    cluster::{BrokerId, Cluster},
     error::{Error, ErrorCode},
     findings::{Finding, FindingCode},
     formats::{brokers_from_data, topics_from_data},
@@ -67,6 +67,9 @@ const PARTS: [Part; 4] = [Part::Topics, Part::Brokers, Part::LogDirs, Part::Grou
 impl ClusterModel<'_> {
     /// Counts the partitions that are exposed to the selected brokers, and to every pod and rack.
     ///
+    /// If the controller quorum has no majority without a set, all partitions that it leads count as offline, and all that
+    /// it hosts as below min ISR.
+    ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without partitions, or for an unknown pod or rack; `BROKER_ID_NOT_REGISTERED`;
     /// `CONFLICTING_POD_RULES`.
@@ -87,7 +90,15 @@ impl ClusterModel<'_> {
         if found.set.is_none() && self.cluster.cluster.racks_unknown() {
             not_checked.push(NotChecked::RACKS);
         }
-        found.summarize(self.cluster.rules.as_slice(), not_checked);
+        let voters = self.details.quorum.as_ref().map_or(&[][..], |quorum| &quorum.voters);
+        let is_lost = self.quorum_lost_without(&[])?.is_some();
+        let stops_quorum = |ids: &[BrokerId]| {
+            is_lost
+                || ids.iter().any(|id| voters.contains(id))
+                    && self.quorum_lost_without(ids).is_ok_and(|lost| lost.is_some())
+        };
+        found.stop_elections(&stops_quorum);
+        found.summarize(self.cluster.rules.as_slice(), not_checked, &stops_quorum);
         Ok(found)
     }
 

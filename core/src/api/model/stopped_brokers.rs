@@ -19,6 +19,9 @@ impl ClusterModel<'_> {
     /// The brokers are fenced, leave every ISR that has another member, and report no sizes. There is no unclean
     /// election. An ISR or a leader that was unknown stays unknown, unless all replicas are down.
     ///
+    /// If the controller quorum loses its majority, the brokers remain the leaders of their partitions, which an audit
+    /// counts as offline.
+    ///
     /// # Errors
     /// Returns `BROKER_ID_NOT_REGISTERED`, or `INVALID_REQUEST` for an unknown rack or pod.
     pub fn take_down(&self, failing: &Failing) -> Result<ClusterModel<'static>, Error> {
@@ -31,10 +34,11 @@ impl ClusterModel<'_> {
         }
         let running = ids_where(&brokers, |broker| !broker.fenced);
 
+        let can_elect = self.quorum_lost_without(&ids)?.is_none();
         let mut topics = self.topics().cloned();
         for topic in topics.iter_mut().flat_map(|state| &mut state.topics) {
             for partition in &mut topic.partitions {
-                fail_over(partition, &ids, &running);
+                fail_over(partition, &ids, &running, can_elect);
             }
         }
         let mut model = self.with_topics(topics.map(Cow::Owned));
@@ -42,7 +46,7 @@ impl ClusterModel<'_> {
         model.sizes = self.read_sizes().map(|sizes| Arc::new(without_brokers(sizes, &ids)));
         model.listing = None;
         model.update_notes_on_leaders();
-        forget_reports(Arc::make_mut(&mut model.details), &ids);
+        forget_reports(Arc::make_mut(&mut model.details), &ids, can_elect);
         Ok(model.with_rates_indexed())
     }
 
@@ -77,7 +81,7 @@ impl ClusterModel<'_> {
 }
 
 /// Does to a partition what Kafka's `ReplicationControlManager.handleBrokerFenced` does. Both lists are sorted.
-fn fail_over(partition: &mut PartitionState, stopped: &[BrokerId], running: &[BrokerId]) {
+fn fail_over(partition: &mut PartitionState, stopped: &[BrokerId], running: &[BrokerId], can_elect: bool) {
     let has_stopped = |id: &BrokerId| stopped.binary_search(id).is_ok();
     let is_running = |id: &BrokerId| running.binary_search(id).is_ok();
     if !partition.replicas.iter().any(has_stopped) {
@@ -88,6 +92,7 @@ fn fail_over(partition: &mut PartitionState, stopped: &[BrokerId], running: &[Br
     let successor = partition.replicas.iter().find(|id| in_sync.contains(id) && is_running(id));
     partition.leader = match (leader, successor) {
         (_, None) => Leader::None,
+        (Leader::Broker(id), _) if has_stopped(&id) && !can_elect => return,
         (Leader::Broker(id), Some(_)) if has_stopped(&id) && partition.isr.is_none() => Leader::Unknown,
         (Leader::Broker(id), Some(successor)) if has_stopped(&id) => Leader::Broker(*successor),
         _ => leader,
@@ -126,11 +131,11 @@ fn without_brokers(sizes: &Sizes, stopped: &[BrokerId]) -> Sizes {
 }
 
 /// Removes what only a running broker reports, and records the voters that are down.
-fn forget_reports(details: &mut Snapshot, stopped: &[BrokerId]) {
+fn forget_reports(details: &mut Snapshot, stopped: &[BrokerId], has_quorum: bool) {
     details.disks.retain(|disk| !stopped.contains(&disk.broker));
     details.throttles.retain(|throttle| !stopped.contains(&throttle.broker));
     let Some(quorum) = &mut details.quorum else { return };
-    quorum.leader.take_if(|id| stopped.contains(id));
+    quorum.leader.take_if(|id| stopped.contains(id) || !has_quorum);
     if let Some(lagging) = &mut quorum.lagging {
         let is_down = |id: &BrokerId| lagging.contains(id) || stopped.contains(id);
         *lagging = quorum.voters.iter().copied().filter(is_down).collect();

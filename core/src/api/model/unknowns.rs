@@ -5,10 +5,11 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use super::cluster::ClusterModel;
 use crate::{
     analysis::{Finding, FindingCode, Severity, Topics, located, lost_quorum, unknowns, with_replicas},
+    cluster::BrokerId,
     error::{Error, are, listed, named},
     reassign::Limits,
     state::{
-        Coverage, Fact, Leader, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal,
+        ClusterState, Coverage, Fact, Leader, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal,
         is_stopped_in_unknown_rack, missing,
     },
     value::brief,
@@ -78,10 +79,17 @@ impl ClusterModel<'_> {
         Some(Finding::note(FindingCode::InputsConflict, message))
     }
 
-    /// Warns if the cluster has no controller to execute a change.
+    /// Warns if the cluster has no controller to execute a change. It is no error, so that a repair can be prepared.
     pub(crate) fn lost_quorum(&self) -> Result<Option<Finding>, Error> {
+        Ok(self.quorum_lost_without(&[])?.map(|finding| Finding { severity: Severity::Warning, ..finding }))
+    }
+
+    /// Reports a quorum that has no majority once these brokers are down.
+    pub(crate) fn quorum_lost_without(&self, failing: &[BrokerId]) -> Result<Option<Finding>, Error> {
         let Some(quorum) = &self.details.quorum else { return Ok(None) };
-        self.cluster.judged(|judge| Ok(lost_quorum(judge, quorum)))
+        let no_topics = ClusterState::default();
+        self.cluster
+            .judged(|judge| Ok(lost_quorum(judge, self.topics().unwrap_or(&no_topics), quorum, failing)))
     }
 
     /// Warns if the listing has only some partitions of a selected topic, for a goal that needs them all.

@@ -73,10 +73,6 @@ fn severity(it: &Value) -> usize {
     ["info", "warning", "error"].iter().position(|word| it["severity"] == *word).unwrap()
 }
 
-fn preferred_leaders(cluster: &Cluster) -> Value {
-    cluster.topics.iter().flat_map(|topic| &topic.partitions).map(|it| it.replicas[0]).collect()
-}
-
 /// Returns the cluster after a remedy, and checks that the plan can run.
 fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
     let mut options = remedy.clone();
@@ -128,12 +124,9 @@ fn every_remedy_works_when_it_is_followed() {
             }
             let remedied = follow(&cluster, &cause["remedy"], &options["canary"]);
             let after = call("audit", &remedied.snapshot(), &options);
-            // More replicas make uneven leaders fixable, and only then does the audit warn of them.
-            let keeps_leaders = preferred_leaders(&remedied) == preferred_leaders(&cluster);
-            let worse = |audit: &Value| {
-                let findings = items(&audit["findings"]).iter().filter(|it| severity(it) > severity(cause));
-                findings.filter(|it| !(keeps_leaders && it["code"] == "LEADER_SKEW")).count()
-            };
+            // An error is no licence to cause other errors.
+            let is_worse = |it: &&Value| severity(it) > severity(cause) || it["severity"] == "error";
+            let worse = |audit: &Value| items(&audit["findings"]).iter().filter(is_worse).count();
             let is_cleared = items(&after["causes"]).iter().all(|it| it["code"] != cause["code"]);
             assert!(is_cleared || cause["remedyProven"] == false, "seed {seed}: {cause}");
             assert!(worse(&after) <= worse(&before), "seed {seed}: {cause} leads to {}", after["causes"]);
