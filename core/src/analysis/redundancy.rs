@@ -42,7 +42,9 @@ pub(super) fn reduced_redundancy(
     for row in plan.iter().filter(|_| judge.knows_racks()) {
         let Some((topic, now)) = located(topics, row) else { continue };
         let current = now.target();
-        if has_same_racks(judge, &current, row.replicas) {
+        // An unregistered broker may be in any rack, and has its own error.
+        let has_unregistered = row.replicas.iter().any(|id| judge.broker(*id).is_none());
+        if has_unregistered || has_same_racks(judge, &current, row.replicas) {
             continue;
         }
         let set = judge.set_for(row.topic, row.partition)?;
