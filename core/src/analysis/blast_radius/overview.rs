@@ -16,6 +16,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{count_of, listed, named},
+    findings::{Verdict, take_doubts},
     placement::IsolationRule,
     value::brief,
 };
@@ -76,6 +77,13 @@ impl BlastRadius {
         let figures = self.radius.as_ref().map(|radius| figures_of(radius, &not_checked));
         self.overview = Overview::with_notes(headline, lines, not_checked, &self.notes);
         self.overview.figures = figures.unwrap_or_default();
+        self.judge_input();
+    }
+
+    /// Makes findings of the notes that cast doubt on the result.
+    pub(crate) fn judge_input(&mut self) {
+        self.findings = take_doubts(&mut self.notes);
+        self.verdict = Verdict::of(&self.findings);
     }
 
     /// Adds lines for the isolated pods and for the worst pod and rack, and returns their headline.

@@ -33,7 +33,7 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{are, named},
-    findings::{Finding, FindingCode},
+    findings::{Finding, FindingCode, Verdict},
     placement::IsolationRule,
     state::{ClusterState, Sizes, TopicState},
 };
@@ -120,6 +120,10 @@ pub struct BlastRadius {
     pub writes: Option<Share>,
     /// The blast radius in words. In the npm entry `podstripe/blast-radius`, it has only a short headline.
     pub overview: Overview,
+    /// `"fine"` unless the input is in doubt. It does not judge the size of the radius.
+    pub verdict: Verdict,
+    /// The doubts about the input.
+    pub findings: Vec<Finding>,
 }
 
 /// Computes the blast radius of a set of brokers, except [`BlastRadius::indirect`].
@@ -178,6 +182,8 @@ pub(crate) fn blast_radius(
         indirect: None,
         writes: None,
         overview: Overview::default(),
+        verdict: Verdict::Fine,
+        findings: Vec::new(),
         notes: strangers
             .as_ref()
             .filter(|strangers| !strangers.is_empty())

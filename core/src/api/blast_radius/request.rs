@@ -249,6 +249,7 @@ impl BlastRadiusRequest {
     pub fn run_with_headline(&self) -> Result<BlastRadius, Error> {
         let mut found = self.facts().model().count_blast_radius(self.failing.as_ref(), &self.options())?;
         found.overview = Overview::of_headline(found.exposure());
+        found.judge_input();
         Ok(found)
     }
 

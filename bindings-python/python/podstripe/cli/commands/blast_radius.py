@@ -6,15 +6,17 @@ from typing import Annotated
 
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion
-from ..framework.command import REPORT, Result, command
+from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
 from ..framework.marks import MarkOptions
 from ..framework.options import option
 from ..framework.run import Run
 from ..framework.shared import BrokerSelection, Plot, Voters, WhatIfOptions
+from ..layout.page import Page
+from ..layout.remarks import write_warnings
 
 
-@command(*REPORT)
+@command(*FINDINGS)
 def blast_radius(
     run: Run,
     selection: BrokerSelection,
@@ -45,7 +47,7 @@ def blast_radius(
       podstripe blast-radius --current describe.txt --brokers brokers.txt \\
           --intervals 5,10,20 --pod-sizes 3,6 --plot exposure.svg
     \b
-    Exit codes: 0 success, 2 bad input.
+    Exit codes: 0 success, 1 the input is in doubt (see --fail-on), 2 bad input.
     """
     from ..reports.blast_radius import write_radius
 
@@ -73,4 +75,9 @@ def blast_radius(
 
         plot_exposure(answer.what_if, plot)
     isolated = set(cluster.summary.isolated_pods)
-    return Result(answer, lambda page: write_radius(page, answer, isolated, has_what_if=bool(choices)))
+
+    def report(page: Page) -> None:
+        write_radius(page, answer, isolated, has_what_if=bool(choices))
+        write_warnings(page, answer.findings)
+
+    return Result(answer, report)
