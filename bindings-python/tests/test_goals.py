@@ -99,11 +99,12 @@ def test_the_states_come_from_after_a_snapshot_a_pickle_an_argument_and_the_sett
         load(unmarked(cluster), tmp_path / "podstripe.toml"),
     ):
         assert marks(known) == ((1,), (2,)) and known.audit().verdict == "fine"
+        assert "REPLICA_SKEW" not in known.audit().findings
         placed = known.place([Topic("new", 30, 3)], balance=True, seed=1)
         assert 1 not in held(placed) and 2 not in leaders(known.after(placed))
         for planned in (known.drain([4]), known.rebalance(), known.balance_leaders(), known.fill([7])):
             assert 1 not in receivers(planned) and 2 not in leaders(known.after(planned))
-    assert load(unmarked(cluster)).audit().verdict == "findings"
+    assert "REPLICA_SKEW" in load(unmarked(cluster)).audit().findings
 
 
 def test_a_new_topic_uses_a_retiring_broker_only_if_the_others_are_too_few():

@@ -254,5 +254,7 @@ def test_nearly_full_disks_can_be_balanced_but_an_explicit_limit_holds():
     ]
     request = {"brokers": case(2)["brokers"], "current": current, "log_dirs": dirs, "min_insync_replicas": 1}
     planned = podstripe.rebalance(**request)
-    assert int(planned.disks[0].percent_after) <= 96 and codes(planned) == {"DISK_NEARLY_FULL", "EMPTY_BROKER_FILLED"}
-    assert codes(podstripe.fill(**request, broker_ids=[2], max_disk_percent=90)) == {"LIMIT_TOO_LOW"}
+    assert int(planned.disks[0].percent_after) <= 96
+    assert codes(planned) == {"DIRECTORY_NEARLY_FULL", "DISK_NEARLY_FULL", "EMPTY_BROKER_FILLED"}
+    limited = podstripe.fill(**request, broker_ids=[2], max_disk_percent=90)
+    assert codes(limited) == {"DIRECTORY_NEARLY_FULL", "LIMIT_TOO_LOW"}
