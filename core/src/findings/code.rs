@@ -442,79 +442,88 @@ impl FindingCode {
             | Self::LeaseUnavailable
             | Self::MoveFailed
             | Self::MoveUnsafe
-            | Self::NoWorkingPod
-            | Self::RunUnfinished
-            | Self::WrongCluster
             | Self::OrdinaryInsidePod
             | Self::PodAllFenced
             | Self::PodTooSmall
-            | Self::QuorumLost
+            | Self::RunUnfinished
             | Self::UnderMinIsr
             | Self::UnknownBroker
             | Self::UnknownPartition
-            | Self::UnknownPod => &[Error],
-            // An error of what cannot be done; a plan that is made around it warns.
+            | Self::UnknownPod
+            | Self::WrongCluster => &[Error],
+            Self::DirectoryMove
+            | Self::EmptyBrokerFilled
+            | Self::HigherFactorKept
+            | Self::NoWorkingPod
+            | Self::PlanStale => &[Error, Info],
             Self::CanaryNotDeployed
             | Self::CreationRejected
-            | Self::ExposureTooHigh
+            | Self::DirectoryNearlyFull
+            | Self::DirectorySkew
+            | Self::DiskNearlyFull
             | Self::HandBackUnavailable
             | Self::KeptReplicaUnavailable
+            | Self::LogDirectoryFailed
             | Self::MoveBlocksWrites
+            | Self::NothingLeftInSync
+            | Self::NothingToCopyFrom
             | Self::ObserversLost
+            | Self::OfflineBroker
             | Self::OfflinePartition
             | Self::PartialView
             | Self::ProbeUnavailable
             | Self::ProtectedTopic
+            | Self::QuorumLost
             | Self::RedundancyReduced
-            | Self::RetentionShorter
             | Self::ReplicationFactorChange
             | Self::RestartBlocked
             | Self::RestartNeedsDowntime
+            | Self::RetentionShorter
             | Self::RuleConflict
             | Self::RuleIgnored
             | Self::RuleUnknown
-            | Self::NothingLeftInSync
-            | Self::NothingToCopyFrom
-            | Self::UnavailableBroker
             | Self::SuspectBroker
             | Self::ThrottleTooLow
-            | Self::TooFewBrokers => &[Error, Warning],
+            | Self::TooFewBrokers
+            | Self::UnavailableBroker => &[Error, Warning],
             Self::CancelFirst
-            | Self::LimitTooLow
             | Self::DrainIncomplete
             | Self::DrainedBroker
+            | Self::ExposureTooHigh
             | Self::IsolationBroken
-            | Self::PodRacksNarrow
-            | Self::RacksNarrow
+            | Self::LimitTooLow
             | Self::MinIsrNeedsAllReplicas
             | Self::NoIsolatedPartition
+            | Self::PodRacksNarrow
             | Self::QuorumAtRisk
             | Self::QuorumInPod
+            | Self::RacksNarrow
             | Self::ReplicaLacksData => &[Error, Warning, Info],
             Self::DirectoriesUnknown
-            | Self::InternalTopics
             | Self::DiskGrowth
-            | Self::PreferredLeaderUnavailable
+            | Self::DiskPeak
+            | Self::InternalTopics
+            | Self::IsrUnknown
             | Self::LeaderSkew
-            | Self::MixedReplicationFactors
-            | Self::UnevenRacks
             | Self::LittleBenefit
+            | Self::MinIsrUnknown
+            | Self::MixedReplicationFactors
             | Self::NoSpareBroker
             | Self::PodDependency
-            | Self::IsrUnknown
-            | Self::MinIsrUnknown
-            | Self::SizesUnknown
+            | Self::PodOverloaded
             | Self::PodlessBrokers
+            | Self::PreferredLeaderUnavailable
+            | Self::QuorumUnknown
+            | Self::RacksIncomplete
             | Self::RacksUnbalanced
-            | Self::ReplicaSkew
-            | Self::RequestTooLarge
             | Self::RacksUnknown
             | Self::ReassignmentInFlight
+            | Self::ReplicaSkew
+            | Self::RequestTooLarge
+            | Self::SizesUnknown
+            | Self::ThrottleLeftBehind
             | Self::UnavailableBrokerKept
-            | Self::ThrottleLeftBehind => &[Warning, Info],
-            Self::DirectoryMove | Self::EmptyBrokerFilled | Self::HigherFactorKept | Self::PlanStale => {
-                &[Error, Info]
-            }
+            | Self::UnevenRacks => &[Warning, Info],
             _ if self.is_only_info() => &[Info],
             _ => &[Warning],
         }

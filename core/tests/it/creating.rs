@@ -4,7 +4,7 @@ use podstripe::{
     ErrorCode,
     analysis::FindingCode,
     api::{
-        ClusterModel, PlaceRequest, TopicRequest, WarningCode, WarningKind,
+        ClusterModel, PlaceRequest, TopicRequest,
         options::{PlaceOptions, ValidateOptions},
     },
     cluster::Broker,
@@ -56,13 +56,15 @@ fn a_request_for_kafkas_placer_rejects_what_it_cannot_hold() {
 }
 
 #[test]
-fn a_warning_has_its_own_kind_and_keeps_its_older_code() {
+fn the_warnings_of_a_placement_have_its_errors() {
     let cluster = ClusterModel::load([file("cluster.json").as_str()]).unwrap();
     let options =
         PlaceOptions::default().topics([TopicRequest::new("new", 1, 3)]).max_disk_percent(1).seed(1);
     let warning = &cluster.place(&options).unwrap().warnings[0];
-    assert_eq!((warning.kind, warning.name()), (WarningKind::DiskFull, "DISK_FULL"));
-    assert_eq!(warning.code, WarningCode::UnavailableBrokersListed);
+    assert_eq!(
+        (warning.code, warning.severity),
+        (FindingCode::DiskFull, podstripe::analysis::Severity::Error)
+    );
 }
 
 #[test]

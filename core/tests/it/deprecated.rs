@@ -59,8 +59,7 @@ fn flat_lists_keep_the_slots_of_failed_topics() {
     assert_eq!(flat.into_lists(), [None, None, Some(vec![7, 7]), Some(vec![0, 2, 0]), None, None]);
 
     let placed: api::PlaceAnswer = api::place_value(&request).unwrap();
-    let warning: &api::Warning = &placed.warnings[0];
-    assert_eq!(warning.code, api::WarningCode::RacksUnknown);
+    assert_eq!(placed.warnings[0].code.name(), "RACKS_UNKNOWN");
 }
 
 #[test]

@@ -83,7 +83,8 @@ fn exhaustive_a_placement_that_comes_back_has_the_same_most_partitions_in_one_li
         let map = |entries: Vec<(&str, Value)>| {
             Value::Map(entries.into_iter().map(|(name, value)| (name.into(), value)).collect())
         };
-        reassignment_json(&map(vec![("topics", Value::List(vec![map(topic.into())]))])).unwrap_err()
+        reassignment_json(&map(vec![("topics", Value::List(vec![map(topic.into())]))]), &Value::Null)
+            .unwrap_err()
     };
     let field = "placement.topics[0].replicas";
     let message =
@@ -277,7 +278,7 @@ fn a_plan_takes_no_memory_for_rows_as_wide_as_its_first() {
     rows[0] = json!((0..32_767).collect::<Vec<i32>>());
     let text = json!({"topics": [{"name": "t", "replicas": rows}]}).to_string();
     let placement = Value::from_json("placement", &text).unwrap();
-    let error = reassignment_json(&placement).unwrap_err();
+    let error = reassignment_json(&placement, &Value::Null).unwrap_err();
     assert_eq!(error.code(), ErrorCode::InvalidRequest);
     assert_eq!(error.field(), Some("placement.topics[0].replicas[1]"));
 }

@@ -266,6 +266,7 @@ impl<'a> Walk<'a> {
                 .extend(counts.usual(min_isr as usize).map(|it| (topic.name.clone(), it as u64)));
             if let Some(wanted) = options.replication_factor.filter(|_| !is_wanted) {
                 self.out.findings.push(other_factor(&topic.name, wanted, &counts));
+                self.aims.lowers_factor |= topic.partitions.iter().any(|now| now.target_count() > wanted);
             }
         }
         Ok(())

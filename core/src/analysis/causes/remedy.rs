@@ -66,6 +66,8 @@ crate::schema::named_schema!(struct RemedyCall, "RemedyCall", {
 pub(crate) struct Aims {
     /// How many replicas every partition is to have, if the caller says so.
     pub(crate) replication_factor: Option<u64>,
+    /// Whether a partition has more than that.
+    pub(crate) lowers_factor: bool,
     /// The highest `min.insync.replicas` of the topics whose writes need every replica.
     pub(crate) highest_min_isr: u64,
     /// The brokers that can take replicas from one that has far more than its share.
@@ -129,7 +131,15 @@ pub(crate) fn remedy(
             can_copy.then(|| Remedy { broker_ids: sorted(brokers), internal_topics, ..call })
         }
         FindingCode::ReplicationFactor if aims.replication_factor.is_some() => {
-            Some(Remedy { replication_factor: aims.replication_factor, internal_topics, ..call })
+            // Only topics that are named lose replicas.
+            let topics =
+                topics.iter().copied().map(Into::into).take(if aims.lowers_factor { MOST_TOPICS } else { 0 });
+            Some(Remedy {
+                replication_factor: aims.replication_factor,
+                topics: topics.collect(),
+                internal_topics,
+                ..call
+            })
         }
         // A plan sets one factor, so topics with another one need a further plan.
         FindingCode::ReplicationFactor => {

@@ -2,7 +2,8 @@
 
 use podstripe::{
     Error,
-    api::{self, PlaceRequest, Placement, PlacementWarning},
+    analysis::Finding,
+    api::{self, PlaceRequest, Placement},
     cluster::{Broker, BrokerId},
     formats::parse_brokers,
 };
@@ -85,7 +86,7 @@ pub(crate) fn violations(brokers: &Value, canary: &Value, rows: &[Vec<BrokerId>]
 }
 
 /// The only warning of this kind.
-pub(crate) fn warning<'a>(answer: &'a Placement, code: &str) -> &'a PlacementWarning {
+pub(crate) fn warning<'a>(answer: &'a Placement, code: &str) -> &'a Finding {
     let mut found = answer.warnings.iter().filter(|warning| warning.code.name() == code);
     let first = found.next().unwrap_or_else(|| panic!("no {code} in {:?}", answer.warnings));
     assert_eq!(found.next(), None);

@@ -97,7 +97,9 @@ fn place_small(request: &PlaceRequest) {
     match place(request) {
         Ok(answer) => {
             assert!(serde_json::from_str::<Value>(&answer.to_json()).is_ok());
-            assert!(serde_json::from_str::<Value>(&answer.to_reassignment_json()).is_ok());
+            assert!(
+                serde_json::from_str::<Value>(&answer.allow_errors().to_reassignment_json().unwrap()).is_ok()
+            );
             for topic in &answer.topics {
                 if let Err(error) = &topic.outcome {
                     assert_fair(error);

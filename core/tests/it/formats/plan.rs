@@ -23,7 +23,7 @@ const SEED_OF_THE_EXAMPLE: i64 = 2135;
 fn a_plan_is_byte_for_byte_what_kafkas_tool_proposes() {
     let generated = example("generate.txt");
     let (_, proposed) = generated.split_once("Proposed partition reassignment configuration\n").unwrap();
-    assert_eq!(placed(SEED_OF_THE_EXAMPLE).to_reassignment_json(), proposed.trim_end());
+    assert_eq!(placed(SEED_OF_THE_EXAMPLE).to_reassignment_json().unwrap(), proposed.trim_end());
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn what_generate_prints_is_byte_for_byte_what_kafkas_tool_printed() {
     });
     let request = podstripe::value::Value::from_json("request", &request.to_string()).unwrap();
     assert_eq!(
-        generate(GenerateRequest::from_value(&request).unwrap()).unwrap().to_text(),
+        generate(GenerateRequest::from_value(&request).unwrap()).unwrap().to_text(false).unwrap(),
         example("generate.txt")
     );
 }
@@ -47,7 +47,7 @@ fn a_plan_is_sorted_by_topic_and_partition_whatever_the_order_of_the_request() {
     let names = ["b", "a.b", "a-b", "B", "a", "_"];
     let topics = names.map(|name| TopicRequest { start_partition: 9, ..TopicRequest::new(name, 3, 2) });
     let answer = place(&PlaceRequest::new(brokers, topics.to_vec(), 1)).unwrap();
-    let plan: Value = serde_json::from_str(&answer.to_reassignment_json()).unwrap();
+    let plan: Value = serde_json::from_str(&answer.to_reassignment_json().unwrap()).unwrap();
     let entries: Vec<(&str, i64)> = plan["partitions"]
         .as_array()
         .unwrap()
@@ -64,7 +64,7 @@ fn a_plan_leaves_out_what_could_not_be_placed() {
     let brokers = parse_brokers("brokers", &example("list-endpoints.txt")).unwrap().brokers;
     let topics = vec![TopicRequest::new("t", 1, 7), TopicRequest::new("u", 1, 1)];
     let request = PlaceRequest { errors: OnError::Report, ..PlaceRequest::new(brokers, topics, 1) };
-    let plan = place(&request).unwrap().to_reassignment_json();
+    let plan = place(&request).unwrap().allow_errors().to_reassignment_json().unwrap();
     assert!(
         plan.starts_with(r#"{"version":1,"partitions":[{"topic":"u","partition":0,"replicas":["#),
         "{plan}"

@@ -76,7 +76,7 @@ function withSelection(before: Cluster, change: Canary): Cluster {
 
 /** Returns why no pod works. */
 export function obstaclesOf({ findings, overview }: Recommendation): string {
-  const errors = findings.filter(({ severity }) => severity === "error");
+  const errors = findings.filter(({ code, severity }) => severity === "error" || code === "NO_WORKING_POD");
   return errors.length > 0 ? errors.map(({ message }) => message).join("; ") : overview.headline;
 }
 
