@@ -1964,11 +1964,11 @@ export interface ChoiceOutcome {
 }
 /** The recommended canary pod and interval, with alternatives. */
 export interface Recommendation {
-  /** The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that `apply` accepts and that cannot overflow a disk. */
+  /** The overall result: fine if the input is complete and the advice works. That is a leader canary, or a first choice with no doubtful broker and a plan that `apply` accepts. */
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
   counts: Counts;
-  /** Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings. Those of the first choice that affect the verdict are repeated here. */
+  /** Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings. If the first choice is advised, its findings are repeated here, where its trade-offs are infos. */
   findings: Finding[];
   /** The name of the canary pod. */
   pod: string;
@@ -2297,6 +2297,10 @@ export interface BlastRadius {
   writes?: Share;
   /** The blast radius in words. In the npm entry `podstripe/blast-radius`, it has only a short headline. */
   overview: Overview;
+  /** `"fine"` unless the input is in doubt. It does not judge the size of the radius. */
+  verdict: "fine" | "findings";
+  /** The doubts about the input. */
+  findings: Finding[];
 }
 /** The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise. */
 export interface Radius {

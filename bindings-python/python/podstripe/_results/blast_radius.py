@@ -15,6 +15,7 @@ from .common import (
 from .enums import (
     PartitionHealth,
     SetKind,
+    Verdict,
 )
 
 
@@ -51,6 +52,10 @@ class BlastRadius(Answer):
     rates."""
     overview: Overview = NOT_SET
     """The blast radius in words. In the npm entry `podstripe/blast-radius`, it has only a short headline."""
+    verdict: Verdict = NOT_SET
+    """`"fine"` unless the input is in doubt. It does not judge the size of the radius."""
+    findings: Rows[Finding] = NOT_SET
+    """The doubts about the input."""
 
 
 @with_added_fields

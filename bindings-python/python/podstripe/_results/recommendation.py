@@ -28,13 +28,13 @@ class Recommendation(Answer):
     """The recommended canary pod and interval, with alternatives."""
 
     verdict: Verdict
-    """The overall result: fine if the input is complete, and the first choice has no doubtful broker and a plan that
-    `apply` accepts and that cannot overflow a disk."""
+    """The overall result: fine if the input is complete and the advice works. That is a leader canary, or a first
+    choice with no doubtful broker and a plan that `apply` accepts."""
     counts: Counts
     """The number of findings of each severity."""
     findings: Rows[Finding]
-    """Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings.
-    Those of the first choice that affect the verdict are repeated here."""
+    """Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings. If
+    the first choice is advised, its findings are repeated here, where its trade-offs are infos."""
     pod: str
     """The name of the canary pod."""
     max_exposure_percent: int

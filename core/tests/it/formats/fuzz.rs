@@ -98,7 +98,8 @@ fn place_small(request: &PlaceRequest) {
         Ok(answer) => {
             assert!(serde_json::from_str::<Value>(&answer.to_json()).is_ok());
             assert!(
-                serde_json::from_str::<Value>(&answer.allow_errors().to_reassignment_json().unwrap()).is_ok()
+                serde_json::from_str::<Value>(&answer.clone().allow_errors().to_reassignment_json().unwrap())
+                    .is_ok()
             );
             for topic in &answer.topics {
                 if let Err(error) = &topic.outcome {
