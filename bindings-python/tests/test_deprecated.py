@@ -29,12 +29,11 @@ def test_read_brokers_takes_racks_and_pods_by_position():
 
 def test_former_class_names_match_results():
     with pytest.warns(DeprecationWarning):
-        from podstripe import PartitionMetadata, TopicMetadata, Warning
+        from podstripe import PartitionMetadata, TopicMetadata
     topic = podstripe.read_metadata(KAFKA / "kcat.json").topics[0]
     first = topic.partitions[0]
     assert isinstance(topic, TopicMetadata) and isinstance(first, PartitionMetadata)
     assert PartitionMetadata(first.partition, first.leader, first.replicas, first.isr) == first
-    assert isinstance(podstripe.place([{"id": 1}], [podstripe.Topic("t", 1, 1)]).warnings[0], Warning)
 
 
 @pytest.fixture
@@ -73,4 +72,6 @@ def test_a_pipe_gets_every_row():
 
 def test_planners_take_keywords_in_camel_case():
     current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(3)]}]
-    assert len(podstripe.drain([{"id": 1}, {"id": 2}], current, broker_ids=[1], maxMoves=2).moves) == 2
+    assert (
+        len(podstripe.drain([{"id": 1}, {"id": 2}], current, broker_ids=[1], rack_aware=False, maxMoves=2).moves) == 2
+    )

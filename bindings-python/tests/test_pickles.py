@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from podstripe import Broker, Canary, ParseError, Rule, Topic, load, place
+from podstripe import Broker, Canary, ExportRefusedError, Finding, ParseError, Rule, Topic, load, place
 
 COMPAT = Path(__file__).parents[2] / "tests/compat"
 
@@ -30,9 +30,9 @@ def placements():
     rules = [Rule("x", 2), Rule("y", 3)]
     return [
         cluster.place(file, balance=True, seed=-(2**63)),
-        place(brokers, topics, rules=rules, errors="report", seed=1),
-        place(brokers, topics, algorithm="classic", spread="grouped", errors="report", seed=1),
-        place([Broker(1, fenced=True)], topics, errors="report", seed=1),
+        place(brokers, topics, rules=rules, errors="report", seed=1, require_racks=False),
+        place(brokers, topics, algorithm="classic", spread="grouped", errors="report", seed=1, require_racks=False),
+        place([Broker(1, fenced=True)], topics, errors="report", seed=1, require_racks=False),
     ]
 
 
@@ -48,12 +48,14 @@ def test_a_placement_keeps_every_field():
 
 
 def test_a_pickle_holds_the_replicas_and_does_not_place_again():
-    stored = pickle.dumps(place([Broker(1), Broker(2)], [Topic("t", 1, 1)], seed=1, broker_ids=[1]))
+    stored = pickle.dumps(place([Broker(1, None), Broker(2, None)], [Topic("t", 1, 1)], seed=1, broker_ids=[1]))
     assert pickle.loads(stored.replace(b'"replicas":[1]', b'"replicas":[2]')).topics["t"].replicas == [[2]]
 
 
 def test_the_pickle_of_one_topic_leaves_out_the_others():
-    placed = place([Broker(1, pod="a"), Broker(2)], [Topic("other", 4, 1), Topic("own", 4, 1)], canary=Canary("a", 2))
+    placed = place(
+        [Broker(1, None, "a"), Broker(2, None)], [Topic("other", 4, 1), Topic("own", 4, 1)], canary=Canary("a", 2)
+    )
     own = placed.topics["own"]
     again = pickle.loads(stored := pickle.dumps(own))
     assert (again, again.specs, again.exposure) == (own, own.specs, own.exposure) and b"other" not in stored
@@ -61,22 +63,49 @@ def test_the_pickle_of_one_topic_leaves_out_the_others():
 
 def test_a_newer_or_damaged_pickle_is_rejected():
     restore, (version, text) = placements()[0].__reduce__()
-    with pytest.raises(ParseError, match="expected version 1, got 2"):
+    with pytest.raises(ParseError, match="expected version 1 to 2, got 3"):
         restore(version + 1, text)
     with pytest.raises(ParseError, match="damaged"):
         restore(version, text.replace('"factor":3', '"factor":7'))
+
+
+def as_in_version_1(placed):
+    """Returns the JSON of a placement without the severities that its warnings and notes have gained."""
+    data = json.loads(placed.to_json())
+    for name, severity in (("warnings", "warning"), ("notes", "info")):
+        assert all(it.pop("severity") == severity for it in data.get(name, ()))
+    return data
+
+
+def test_placements_of_version_2_open_whole():
+    stored = unpickled("placements-2.pickle")
+    assert len(stored) == 4
+    for placed, text in stored:
+        assert json.loads(placed.to_json()).items() >= json.loads(text).items()
+
+
+def test_the_notes_and_warnings_of_earlier_releases_become_findings():
+    found = []
+    for path in sorted(COMPAT.glob("stored-*/*.pickle")):
+        stored = pickle.loads(path.read_bytes())
+        for result in stored.values() if isinstance(stored, dict) else ():
+            for name in ("notes", "warnings") if "_json" in getattr(result, "__dict__", ()) else ():
+                rows, written = getattr(result, name, ()), json.loads(result.to_json()).get(name, [])
+                assert [(it.code, it.message) for it in rows] == [(it["code"], it["message"]) for it in written]
+                found += rows
+    assert found and all(type(it) is Finding and it.severity in ("info", "warning") for it in found)
 
 
 def test_placements_of_version_1_open_whole():
     stored = unpickled("placements-1.pickle")
     assert len(stored) == 4
     for placed, text in stored:
-        assert json.loads(placed.to_json()).items() >= json.loads(text).items()
+        assert as_in_version_1(placed).items() >= json.loads(text).items()
 
 
 def test_a_stored_check_and_the_stored_scope_of_a_cluster_open_whole():
     cluster, placed, text = unpickled("checked-1.pickle")
-    assert json.loads(placed.to_json()).items() >= json.loads(text).items() and placed.verdict == "findings"
+    assert as_in_version_1(placed).items() >= json.loads(text).items() and placed.verdict == "findings"
     source = json.loads(cluster.__reduce__()[1][0])["source"]
     assert source["impliedTopics"] and source["allTopics"]
 
@@ -97,9 +126,10 @@ def test_placements_that_were_pickled_as_requests_keep_their_replicas():
 def test_older_objects_get_the_defaults_of_their_new_fields():
     stored = unpickled("stored-282523e7/objects.pickle")
     assert (stored["topic"], stored["canary"]) == (Topic("orders", 4, 2), Canary("canary", 10))
-    assert len(place([Broker(1), Broker(2)], [stored["topic"]]).topics["orders"].replicas) == 4
-    with pytest.warns(UserWarning, match="the topic already exists"):
-        assert stored["placement"].to_replica_assignment() == stored["assignment"]
+    assert len(place([Broker(1, None), Broker(2, None)], [stored["topic"]]).topics["orders"].replicas) == 4
+    with pytest.raises(ExportRefusedError, match="the topic already exists"):
+        stored["placement"].to_replica_assignment()
+    assert stored["placement"].to_replica_assignment(allow_errors=True) == stored["assignment"]
     # `asdict` reads every field at every depth.
     audit, found, document = (dataclasses.asdict(stored[name]) for name in ("audit", "recommendation", "document"))
     assert audit["causes"][0]["remedy_proven"] is None and found["choices"][0]["rack_balance"] is None
@@ -129,7 +159,7 @@ def test_results_of_version_0_5_open_whole():
 def test_results_of_version_0_6_open_whole():
     stored = unpickled("stored-c8d77444/results.pickle")
     assignment = (COMPAT / "stored-c8d77444/placement.txt").read_text().strip()
-    assert stored["placement"].to_replica_assignment() == assignment
+    assert stored["placement"].to_replica_assignment(allow_errors=True) == assignment
     assert stored["topics"] == stored["cluster"].topics
     for name in ("audit", "plan", "radius"):
         # `asdict` reads every field at every depth.

@@ -97,12 +97,9 @@ def test_settings_with_an_exemption_are_read(with_snapshot_version_2):
 
 
 def test_a_saved_plan_isolates_its_snapshot_and_the_rollback_does_not(with_snapshot_version_2):
-    def violations(*current):
-        return json.loads(podstripe("audit", "--snapshot", "cluster.json", *current, "--json").out)["isolation"][
-            "violations"
-        ]
-
-    assert (violations("--current", "plan.json"), violations("--current", "plan.rollback.json")) == (0, 24)
+    isolated = load(Path("cluster.json"), Path("podstripe.toml"), Path("pods.json")).after(Path("plan.json"))
+    restored = isolated.after(Path("plan.rollback.json"))
+    assert [it.audit().isolation.violations for it in (isolated, restored)] == [0, 24]
 
 
 def test_a_snapshot_of_version_3_and_its_settings_are_read_whole(with_published_rule):
@@ -186,7 +183,9 @@ def test_the_command_reads_and_checks_each_plan(name, tmp_path, monkeypatch):
 
     folder, plan = name.split("/")
     monkeypatch.chdir(shutil.copytree(COMPAT / folder, tmp_path / folder))
-    assert rows(json.loads(podstripe("convert", plan, "--to", "reassignment").out)) == rows(stored(plan)) != []
+    # Kafka's format cannot hold the configs of new topics.
+    convert = ["convert", plan, "--to", "reassignment", *["--allow-errors"] * ("topicConfigs" in stored(plan))]
+    assert rows(json.loads(podstripe(*convert).out)) == rows(stored(plan)) != []
     # Most snapshots were taken after their plans had run, so findings are expected.
     checked = podstripe("validate", plan, "--snapshot", "cluster.json", "--fail-on", "never")
     assert checked.code == 0, checked.err
