@@ -225,6 +225,9 @@ export interface DescribedCluster {
       >;
 }
 
+/** @deprecated Use `Finding`. */
+export type Warning = Omit<Finding, "code" | "severity"> & { code: string };
+
 /**
  * The result of `placeFlat`. Per-partition data is stored in 32-bit integer arrays. The load is omitted; it can be
  * counted from them.
@@ -470,8 +473,11 @@ export interface Cluster {
   fix(options?: Short<OptionsOf<ReassignRequest>>): Reassigned;
   fix(options?: OptionsOf<ReassignRequest>): Reassigned;
   /** Plans to add or remove replicas. */
-  changeReplicationFactor(replicationFactor: number, options?: Short<OptionsOf<ReassignRequest>>): Reassigned;
-  changeReplicationFactor(replicationFactor: number, options?: OptionsOf<ReassignRequest>): Reassigned;
+  changeReplicationFactor(
+    replicationFactor: number,
+    options?: Short<OptionsOf<ReassignRequest>> & FactorOptions,
+  ): Reassigned;
+  changeReplicationFactor(replicationFactor: number, options?: OptionsOf<ReassignRequest> & FactorOptions): Reassigned;
   /** Plans to even out bytes and topics within each pod, within `maxMoves` and `maxBytes`. */
   rebalance(options?: Short<OptionsOf<ReassignRequest>>): Reassigned;
   rebalance(options?: OptionsOf<ReassignRequest>): Reassigned;
@@ -601,13 +607,20 @@ export interface ExportOptions {
  */
 export function toReassignmentJson(placement: PlacementLike | PlanLike, options?: ExportOptions | null): string;
 /** Returns the plan of a planner's result. */
-export function toReassignmentJson(result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike }, options?: ExportOptions | null): string;
+export function toReassignmentJson(
+  result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike },
+  options?: ExportOptions | null,
+): string;
 
 /**
  * Returns a topic's `kafka-topics --replica-assignment` argument. `topic` is optional if there is only one.
  * @group Start here
  */
-export function toReplicaAssignment(placement: PlacementLike | PlanLike, topic?: string | null, options?: ExportOptions | null): string;
+export function toReplicaAssignment(
+  placement: PlacementLike | PlanLike,
+  topic?: string | null,
+  options?: ExportOptions | null,
+): string;
 
 /** Partitions and their replicas, as a reassignment plan lists them. */
 export interface PlanLike {
@@ -705,7 +718,12 @@ export function toClientCall(
   call: "alterPartitionReassignments",
   options?: ExportOptions | null,
 ): PlatformaticReassignments;
-export function toClientCall(placement: PlacementLike | PlanLike, client: string, call: string, options?: ExportOptions | null): unknown;
+export function toClientCall(
+  placement: PlacementLike | PlanLike,
+  client: string,
+  call: string,
+  options?: ExportOptions | null,
+): unknown;
 
 /** Selects one of the two plans in `kafka-reassign-partitions --generate` output. */
 export type Half = "current" | "proposed";
@@ -798,11 +816,18 @@ export function fill(request: ReassignRequest & NamedBrokers): Reassigned;
  * @group Planners
  */
 export function fix(request: ReassignRequest): Reassigned;
+/** The options that only `changeReplicationFactor` has. */
+export interface FactorOptions {
+  /** Whether to lower the replication factor of topics that are not named in `topics`. */
+  allowFewerReplicas?: boolean | null;
+}
 /**
  * Adds or removes replicas.
  * @group Planners
  */
-export function changeReplicationFactor(request: ReassignRequest & { replicationFactor: number }): Reassigned;
+export function changeReplicationFactor(
+  request: ReassignRequest & { replicationFactor: number } & FactorOptions,
+): Reassigned;
 /**
  * Balances preferred leaders by reordering replicas only.
  * @group Planners

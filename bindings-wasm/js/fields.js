@@ -43,17 +43,29 @@ const FACTS = Symbol.for("podstripe.facts");
 /** Returns a cluster's summary, whose list of brokers now remembers its rules. A copy of the list does not. */
 export function linked(summary) {
   const { brokers, settings, notes } = summary;
-  Object.defineProperty(brokers, FACTS, { value: { settings, notes }, configurable: true });
+  // A reactive proxy wraps the objects that it returns, which a frozen list forbids. It leaves functions as they are.
+  Object.defineProperty(brokers, FACTS, { value: () => ({ settings, notes }), configurable: true });
   return summary;
+}
+
+/** Returns a field without running a getter. */
+const storedField = (object, key) =>
+  isMap(object) ? object.get(key) : Object.getOwnPropertyDescriptor(Object(object), key)?.value;
+
+/** Adds the facts of a cluster to its list of brokers, or to an input that holds that list. */
+function withFacts(input) {
+  if (input?.[FACTS]) return { ...input[FACTS](), brokers: [...input] };
+  const facts = storedField(input, "brokers")?.[FACTS];
+  return facts && !(CLUSTER in input) ? { ...facts(), ...(isMap(input) ? Object.fromEntries(input) : input) } : input;
 }
 
 /** Returns a request in which `cluster.brokers` brings the rules of its cluster along. */
 export function withClusterRules(request) {
-  const whole = (input) => (input?.[FACTS] ? { ...input[FACTS], brokers: [...input] } : input);
-  const own = (key) => Object.getOwnPropertyDescriptor(Object(request), key)?.value;
-  if (own("brokers")?.[FACTS]) return { ...request, brokers: whole(request.brokers) };
-  const inputs = own("inputs");
-  return Array.isArray(inputs) && inputs.some((it) => it?.[FACTS]) ? { ...request, inputs: inputs.map(whole) } : request;
+  const [brokers, inputs] = [storedField(request, "brokers"), storedField(request, "inputs")];
+  const whole = withFacts(brokers);
+  if (!Object.is(whole, brokers)) return withFields(request, { brokers: whole });
+  const hasFacts = Array.isArray(inputs) && inputs.some((input) => !Object.is(withFacts(input), input));
+  return hasFacts ? withFields(request, { inputs: inputs.map(withFacts) }) : request;
 }
 
 /** Returns whether an object shows nothing of what it holds, as a promise, a file or one with private fields does. */

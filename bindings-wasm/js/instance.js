@@ -69,13 +69,16 @@ export function instance(glue, { takesClusters = true } = {}) {
     }
   }
 
-  const api = bind(() => {
-    if (ready) return glue;
-    throw new PlacementError({
-      code: "NOT_INITIALISED",
-      message: "podstripe is not ready: await init() (or call initSync with the .wasm) before any other function",
-    });
-  }, takesClusters ? CONVERT : { ...CONVERT, arguments: plainArgumentsText });
+  const api = bind(
+    () => {
+      if (ready) return glue;
+      throw new PlacementError({
+        code: "NOT_INITIALISED",
+        message: "podstripe is not ready: await init() (or call initSync with the .wasm) before any other function",
+      });
+    },
+    takesClusters ? CONVERT : { ...CONVERT, arguments: plainArgumentsText },
+  );
   return { initSync, once, reserve, api };
 }
 
