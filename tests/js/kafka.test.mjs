@@ -72,7 +72,9 @@ test("racks that kafkajs may not read must be given before anything is created",
   const client = admin({ describeConfigs: () => Promise.reject(failure(31)) });
   const blind = await load(client);
   assert.match(blind.notes.map(({ message }) => message).join(), /as the option racks/);
-  await assert.rejects(create(client, placed(blind, "a")), { code: "RACKS_UNKNOWN" });
+  assert.throws(() => placed(blind, "a"), { name: "PlacementError", code: "RACKS_UNKNOWN" });
+  const rackless = blind.place({ name: "a", partitions: 2, replicationFactor: 2 }, { requireRacks: false });
+  await assert.rejects(create(client, rackless), { name: "ClusterError", code: "RACKS_UNKNOWN" });
   const cluster = await load(client, { racks: { 1: "a", 2: "b", 3: "c" } });
   assert.doesNotMatch(cluster.notes.map(({ message }) => message).join(), /option racks/);
   assert.deepEqual(statuses(await create(client, placed(cluster, "a"))), ["created"]);

@@ -7,6 +7,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
 import { contract } from "./contract/all.mjs";
+import { brokerLists } from "./contract/broker-lists.mjs";
 import { data, packageFile, throwing } from "./data.mjs";
 
 const entry = packageFile("podstripe-node/index.js");
@@ -14,6 +15,8 @@ const api = await import(entry);
 
 for (const [name, check] of Object.entries(contract(api, data("native", "bindings-node/index.d.ts"))))
   test(name, check);
+
+for (const [name, check] of Object.entries(brokerLists(api))) test(name, check);
 
 test("require() gives the same module", () => {
   assert.equal(createRequire(import.meta.url)(fileURLToPath(entry)).place, api.place);

@@ -27,7 +27,11 @@ for (const entry of ["podstripe/node.js", "podstripe-node/index.js"]) {
   test(`${entry} logs a placement as its overview`, () => {
     const topics = [{ name: "own", replicaAssignment: new Map([[0, [2, 1]]]) }];
     const bare = api.place({ brokers, topics: [{ name: "own", partitions: 1, replicationFactor: 2 }] });
-    for (const placed of [bare, api.place({ brokers, topics }), api.load([1, 2, 3]).place(topics)]) {
+    for (const placed of [
+      bare,
+      api.place({ brokers, topics }),
+      api.load([1, 2, 3], { rackAware: false }).place(topics),
+    ]) {
       assert.match(inspect(placed), /^placement of own: 1 partition, replication factor 2\n {2}verdict/);
       assert.equal(`${placed}`, placed.overview.text);
     }

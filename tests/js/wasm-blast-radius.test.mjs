@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { cases } from "./contract/cases.mjs";
+import { kip } from "./contract/requests.mjs";
 import { data, packageFile } from "./data.mjs";
 
 const api = await import(packageFile("podstripe/blast-radius/index.js"));
@@ -36,6 +37,19 @@ test("bad input gets the errors of the full module", () => {
     // The message for an unknown field lists the accepted ones.
     const expected = message.replaceAll(new RegExp(`, (${OMITTED.join("|")})(?=,)`, "g"), "");
     assert.throws(() => api.blastRadius(request), { code, message: expected });
+  }
+});
+
+test("both modules take the brokers of a cluster, in the requests of the web component", async () => {
+  const whole = await import(packageFile("podstripe/node.js"));
+  const { brokers, canary } = kip();
+  const request = { current: whole.place(kip()), minInsyncReplicas: null, rackAware: null, listPartitions: true };
+  const listed = whole.load(brokers, { canary }).brokers;
+  for (const each of [api, whole]) {
+    for (const options of [{ canary }, { canary: { ...canary, interval: 5 } }, { pod: "canary", canary }]) {
+      const [own, plain] = [listed, brokers].map((list) => each.blastRadius({ ...request, ...options, brokers: list }));
+      assert.deepEqual([own.radius, own.pods, own.partitions], [plain.radius, plain.pods, plain.partitions]);
+    }
   }
 });
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { brokerLists } from "./contract/broker-lists.mjs";
 import { data, packageFile, read } from "./data.mjs";
 import { largeCluster } from "./large-cluster.mjs";
 
@@ -53,8 +54,11 @@ test("generated clusters give the same results", () => {
         const placed = cluster.place([{ ...TOPIC, configs: { "retention.ms": seed === 4 ? "7d" : 1 } }], options);
         const later = cluster.after(placed);
         const grown = later.addPartitions(snapshot.topics[0].name, 7, options);
+        const exported = outcome(() => api.toClientCall(placed, "kafkajs", "createTopics"));
+        assert.match(exported, seed === 4 ? /^EXPORT_REFUSED: .*"7d"/ : /^\{/);
         const calls = [
-          api.toClientCall(placed, "kafkajs", "createTopics"),
+          exported,
+          api.toClientCall(placed, "kafkajs", "createTopics", { allowErrors: true }),
           api.toClientCall(JSON.stringify(grown), "kafkajs", "createPartitions"),
         ];
         return { placed, grown, calls, later };
@@ -98,7 +102,9 @@ test("the recorded answers and bad inputs are the same, or name the full entry",
 
 test("the verdict of a bare request is the same", () => {
   const request = { brokers: generated(0).brokers, topics: [TOPIC], seed: 1 };
-  assert.equal(light.place(request).verdict, "fine");
+  const { verdict, findings } = light.place(request);
+  assert.deepEqual([verdict, findings.map(({ code }) => code)], ["findings", ["PODS_WITHOUT_RULE"]]);
+  assert.equal(light.place({ ...request, canary: { pod: "canary", interval: 3 } }).verdict, "fine");
   agreed((api) => api.place(request).notChecked);
   agreed((api) => [...api.placeFlat({ ...request, balance: true }).topics[0].replicas]);
 });
@@ -129,6 +135,8 @@ test("a cluster passes from one entry to the other", () => {
   assert.deepEqual(full.load(own).audit(), other.audit());
   assert.equal(light.load(other).toJson(), own.toJson());
 });
+
+for (const [name, check] of Object.entries(brokerLists(light))) test(name, check);
 
 test("it exports what it declares", () => {
   const types = read("bindings-wasm/js/create/index.d.ts");

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { contract } from "./contract/all.mjs";
+import { brokerLists } from "./contract/broker-lists.mjs";
 import { kip } from "./contract/requests.mjs";
 import { ONLY_NATIVE, data, packageFile, throwing } from "./data.mjs";
 
@@ -12,6 +13,8 @@ const entry = packageFile("podstripe/node.js");
 const api = await import(entry);
 
 for (const [name, check] of Object.entries(contract(api, data("wasm")))) test(name, check);
+
+for (const [name, check] of Object.entries(brokerLists(api))) test(name, check);
 
 test("require() gives the same module", () => {
   assert.equal(createRequire(import.meta.url)(fileURLToPath(entry)).place, api.place);

@@ -50,24 +50,36 @@ test("it rejects what only the full library supports, and exports that library's
   assert.deepEqual(topics[0].configEntries, [{ name: "retention.ms", value: "1" }]);
 });
 
-test("the export of a result with an error warns, in this entry and in the whole", async (t) => {
-  const warn = t.mock.method(console, "warn", () => {});
+test("a result with an error is exported only on request, in this entry and in the whole", async () => {
+  const whole = await import(packageFile("podstripe/node.js"));
   const misspelt = { ...kip(), canary: { pod: "canry", interval: 10 } };
   const tooWide = { ...kip(), errors: "report" };
   tooWide.topics = [...tooWide.topics, { name: "wide", partitions: 1, replicationFactor: 99 }];
-  for (const each of [api, await import(packageFile("podstripe/node.js"))]) {
-    warn.mock.resetCalls();
-    each.toReassignmentJson(each.place(kip()));
-    assert.equal(warn.mock.callCount(), 0);
-    each.toClientCall(each.place(misspelt), "kafkajs", "createTopics");
-    each.toReplicaAssignment(each.placeJson(misspelt));
-    each.toReassignmentJson(each.place(tooWide));
-    const causes = warn.mock.calls.map((call) => /has an error: .*(canry|99)/.exec(call.arguments[0])?.[1]);
-    assert.deepEqual(causes, ["canry", "canry", "99"]);
+  function refuses(message, exported) {
+    assert.throws(() => exported(), { code: "EXPORT_REFUSED", message });
+    assert.throws(() => exported({ allowErrors: false }), { code: "EXPORT_REFUSED", message });
+    assert.match(JSON.stringify(exported({ allowErrors: true })), /orders|^"\d:\d:\d,/);
   }
-  const whole = await import(packageFile("podstripe/node.js"));
-  warn.mock.resetCalls();
-  whole.savePlan({ plan: whole.place(misspelt) });
-  whole.load(kip().brokers).savePlan(whole.place(misspelt));
-  assert.equal(warn.mock.callCount(), 2);
+  for (const each of [api, whole]) {
+    assert.equal(JSON.parse(each.toReassignmentJson(each.place(kip()))).partitions.length, 20);
+    refuses(/canry/, (options) => each.toClientCall(each.place(misspelt), "kafkajs", "createTopics", options));
+    refuses(/canry/, (options) => each.toReplicaAssignment(each.placeJson(misspelt), null, options));
+    refuses(/canry/, (options) => each.toReassignmentJson(each.placeFlat(misspelt), options));
+    refuses(/99/, (options) => each.toReassignmentJson(each.place(tooWide), options));
+  }
+  refuses(/canry/, (options) => whole.savePlan({ plan: whole.place(misspelt), ...options }));
+  refuses(/canry/, (options) => whole.load(kip().brokers).savePlan(whole.place(misspelt), options));
+});
+
+test("it takes the brokers of a cluster as a plain list", async () => {
+  const { load } = await import(packageFile("podstripe/node.js"));
+  const { brokers, canary, topics } = kip();
+  const rackless = brokers.map(({ id, pod }) => ({ id, pod }));
+  for (const list of [brokers, rackless]) {
+    for (const rule of [canary, undefined]) {
+      const request = { topics, canary: rule, seed: 1 };
+      const expected = api.placeJson({ ...request, brokers: list });
+      assert.equal(api.placeJson({ ...request, brokers: load(list, { canary }).brokers }), expected);
+    }
+  }
 });

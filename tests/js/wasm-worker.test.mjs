@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { Worker } from "node:worker_threads";
 
+import { brokerLists } from "./contract/broker-lists.mjs";
 import { promised } from "./contract/promised.mjs";
 import { data, packageFile } from "./data.mjs";
 import { largeCluster } from "./large-cluster.mjs";
@@ -15,6 +16,8 @@ const [api, sync, { connect }] = await Promise.all(
 const snapshot = largeCluster(sync.place, { brokers: 12, topics: 4 });
 
 for (const [name, check] of Object.entries(promised(api, { ...data("wasm"), sync, snapshot }))) test(name, check);
+
+for (const [name, check] of Object.entries(brokerLists(api))) test(name, check);
 
 test("a failed start is tried again, and the process exits after its last call", () => {
   const script = `import { init, load } from "${entry}";

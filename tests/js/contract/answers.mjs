@@ -1,4 +1,4 @@
-import { holds, same, where } from "./expect.mjs";
+import { caught, holds, same, where } from "./expect.mjs";
 import { kip, small } from "./requests.mjs";
 
 /** Two topics with partitions, one of them grown, and one that cannot be placed. */
@@ -11,6 +11,8 @@ const flatRequest = () =>
     ],
     errors: "report",
   });
+
+const ANYWAY = { allowErrors: true };
 
 /** Every object of a tree is a plain one, every list a plain list. */
 function plain(value, path = "answer") {
@@ -90,9 +92,10 @@ export const answers = (api) => ({
   },
   "what placeFlat answers becomes what Kafka's tools take": () => {
     const [flat, rows] = [api.placeFlat(flatRequest()), api.place(flatRequest())];
-    same(api.toReassignmentJson(flat), api.toReassignmentJson(rows));
+    for (const placed of [flat, rows]) same(caught(() => api.toReassignmentJson(placed)).code, "EXPORT_REFUSED");
+    same(api.toReassignmentJson(flat, ANYWAY), api.toReassignmentJson(rows, ANYWAY));
     const { name } = rows.topics[0];
-    same(api.toReplicaAssignment(flat, name), api.toReplicaAssignment(rows, name));
+    same(api.toReplicaAssignment(flat, name, ANYWAY), api.toReplicaAssignment(rows, name, ANYWAY));
   },
   "a topic's own error stands in its place": () => {
     const topics = [
@@ -127,7 +130,7 @@ export const answers = (api) => ({
         ["kafkajs", "alterPartitionReassignments"],
         ["@platformatic/kafka", "alterPartitionReassignments"],
       ]) {
-        same(api.toClientCall(flat, client, name), api.toClientCall(rows, client, name));
+        same(api.toClientCall(flat, client, name, ANYWAY), api.toClientCall(rows, client, name, ANYWAY));
       }
       const { brokers, canary } = flatRequest();
       for (const [what, ask] of Object.entries({

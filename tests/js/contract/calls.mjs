@@ -52,7 +52,7 @@ export const calls = {
   diff: (api, { before, after, ...options }) => api.diff(before, after, options),
   validate: (api, request) => api.validate(request),
   ...Object.fromEntries(REPORTS.map((name) => [name, (api, request) => api[name](request)])),
-  toClientCall: (api, { placement, client, call }) => api.toClientCall(placement, client, call),
-  toReassignmentJson: (api, { placement }) => api.toReassignmentJson(placement),
-  toReplicaAssignment: (api, { placement, topic }) => api.toReplicaAssignment(placement, topic),
+  toClientCall: (api, { placement, client, call, options }) => api.toClientCall(placement, client, call, options),
+  toReassignmentJson: (api, { placement, options }) => api.toReassignmentJson(placement, options),
+  toReplicaAssignment: (api, { placement, topic, options }) => api.toReplicaAssignment(placement, topic, options),
 };

@@ -32,7 +32,7 @@ const OTHERS = `PlacementError default init initSync engine module.exports __esM
   topicHash groupHash followerStart copyTime probeVerdict leaseStep publishStep createStep`.split(/\s+/);
 
 /** Wraps every object that it returns, as Vue's reactive state does. */
-const reactive = (value) =>
+export const reactive = (value) =>
   typeof value === "object" && value !== null
     ? new Proxy(value, { get: (target, key, receiver) => reactive(Reflect.get(target, key, receiver)) })
     : value;
@@ -122,7 +122,7 @@ export function carried(api) {
       same(cluster.rules, [canary]);
       const grown = cluster.addPartitions("orders", 4, { seed: 1 });
       const { verdict, findings, notChecked: _skipped, overview: _summary, ...unchecked } = grown;
-      same([verdict, findings], ["fine", []]);
+      same([verdict, findings.map(({ code, severity }) => [code, severity])], ["fine", [["KEYS_MOVE", "info"]]]);
       const { existingReplicas, ...added } = grown.topics[0];
       same(
         existingReplicas,

@@ -6,9 +6,9 @@ export const request = ({ call, arguments: given }) =>
   ({
     readBrokers: ([brokers, options]) => ({ brokers, ...options }),
     readMetadata: ([text]) => ({ text }),
-    toClientCall: ([placement, client, name]) => ({ placement, client, call: name }),
-    toReassignmentJson: ([placement]) => ({ placement }),
-    toReplicaAssignment: ([placement, topic]) => ({ placement, topic }),
+    toClientCall: ([placement, client, name, options]) => ({ placement, client, call: name, options }),
+    toReassignmentJson: ([placement, options]) => ({ placement, options }),
+    toReplicaAssignment: ([placement, topic, options]) => ({ placement, topic, options }),
   })[call]?.(given) ?? given[0];
 
 /** The cases and example files: what core answers, to the byte. */

@@ -4,6 +4,13 @@ import { small } from "./requests.mjs";
 const racks = ["a", "b", "c"];
 const ids = [1, 2, 3];
 
+/** Places on brokers with unknown racks. Only `podstripe/place` does so by default. */
+function placedWithoutRacks(api, brokers) {
+  if (!api.load) return api.place(small({ brokers }));
+  same(caught(() => api.place(small({ brokers }))).code, "RACKS_UNKNOWN");
+  return api.place(small({ brokers, requireRacks: false }));
+}
+
 /** Brokers in the shapes in which Kafka's JavaScript clients describe a cluster. */
 export const clients = (api) => ({
   "kafkajs's describeCluster has no racks": () => {
@@ -12,12 +19,13 @@ export const clients = (api) => ({
       controller: 1,
       clusterId: "x",
     };
-    const placed = api.place(small({ brokers }));
+    const placed = placedWithoutRacks(api, brokers);
     same(
       placed.warnings.map((warning) => warning.code),
       ["RACKS_UNKNOWN"],
     );
-    same(placed.topics[0].replicas, api.place(small({ brokers: ids.map((id) => ({ id })) })).topics[0].replicas);
+    const plain = ids.map((id) => ({ id }));
+    same(placed.topics[0].replicas, placedWithoutRacks(api, plain).topics[0].replicas);
   },
   "confluent's getMetadata has no racks": () => {
     const brokers = {
@@ -26,7 +34,7 @@ export const clients = (api) => ({
       brokers: ids.map((id) => ({ id, host: `k${id}`, port: 9092 })),
       topics: [],
     };
-    same(api.place(small({ brokers })).topics[0].replicas.length, 3);
+    same(placedWithoutRacks(api, brokers).topics[0].replicas.length, 3);
   },
   "platformatic's metadata has a Map with racks": () => {
     const entries = ids.map((id, at) => [id, { host: `k${id}`, port: 9092, rack: racks[at] }]);

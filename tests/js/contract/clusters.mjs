@@ -60,7 +60,9 @@ export const clusters = (api) =>
         bytes: "3000000000",
         bytesNumber: 3 * GB,
       });
-      same(api.toReassignmentJson(planned), api.toReassignmentJson(planned.plan));
+      for (const it of [planned, planned.plan]) same(caught(() => api.toReassignmentJson(it)).code, "EXPORT_REFUSED");
+      const anyway = { allowErrors: true };
+      same(api.toReassignmentJson(planned, anyway), api.toReassignmentJson(planned.plan, anyway));
       same(cluster.validate(planned), cluster.validate(planned.plan));
       same(cluster.after(planned).blastRadius({ pod: "canary" }).radius.bytesHosted, "6000000000");
     },

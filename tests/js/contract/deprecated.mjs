@@ -2,8 +2,8 @@ import { caught, same, where } from "./expect.mjs";
 import { small } from "./requests.mjs";
 
 const brokers = [
-  { id: 1, pod: "stable" },
-  { id: 2, pod: "canary" },
+  { id: 1, rack: null, pod: "stable" },
+  { id: 2, rack: null, pod: "canary" },
 ];
 
 /** Inputs that earlier releases accepted. */

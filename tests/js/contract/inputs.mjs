@@ -11,11 +11,13 @@ export const inputs = (api) => ({
     }
   },
   "a rack that is undefined is unknown, one that is null is none": () => {
-    const codes = (rack) => {
+    const codes = (rack, options) => {
       const brokers = [1, 2, 3].map((id) => ({ id, rack }));
-      return api.place(small({ brokers })).warnings.map((warning) => warning.code);
+      return api.place(small({ brokers, ...options })).warnings.map((warning) => warning.code);
     };
-    same(codes(undefined), ["RACKS_UNKNOWN"]);
+    // `podstripe/place` is Kafka's bare placer, and only warns.
+    if (api.load) same(caught(() => codes(undefined)).code, "RACKS_UNKNOWN");
+    same(codes(undefined, api.load && { requireRacks: false }), ["RACKS_UNKNOWN"]);
     same(codes(null), []);
   },
   "brokers by id, in a Map or an object": () => {

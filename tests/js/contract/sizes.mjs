@@ -21,8 +21,8 @@ const snapshot = (...bytes) =>
 const current = snapshot(900, 10_000, 80);
 const request = {
   brokers: [
-    { id: 1, pod: "stable" },
-    { id: 2, pod: "canary" },
+    { id: 1, rack: null, pod: "stable" },
+    { id: 2, rack: null, pod: "canary" },
   ],
   topics: [2, 19, 5000].map((count) => ({ name: `t${count}`, partitions: count, replicationFactor: 1 })),
   rules: [{ pod: "canary", partitions: [0] }],
