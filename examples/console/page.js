@@ -20,7 +20,8 @@ function show(text, placed) {
   const shown = [...(placed?.notes ?? []), ...(placed?.findings ?? [])].filter(
     ({ code }) => code !== "NO_ISOLATED_PARTITION",
   );
-  button.disabled = !placed || !loaded?.isLive || shown.some(({ code }) => /TOPIC_EXISTS|CREATION_REJECTED/.test(code));
+  const isBlocked = shown.some(({ code, severity }) => severity === "error" || code === "TOPIC_EXISTS");
+  button.disabled = !placed || !loaded?.isLive || isBlocked;
   warnings.replaceChildren(
     ...shown.map(({ message }) => Object.assign(document.createElement("li"), { textContent: message })),
   );

@@ -136,6 +136,7 @@ test("a topic that does not move, an unknown topic and an empty plan", async (co
   for (const [properties, sentence] of [
     [{ assignment: drained, topic: "idle" }, "Topic idle has none of the plan's 3 moves."],
     [{ assignment: live.drain([1, 2, 3]), topic: "" }, "There is no plan."],
+    [{ assignment: live.changeReplicationFactor(1), topic: "" }, "There is no plan."],
     [{ assignment: empty, topic: "" }, "The plan changes nothing."],
   ]) {
     await set(properties);
@@ -187,11 +188,12 @@ test("every planner's marks add up to its own summary, also in bands and narrow 
     seed: 1,
   });
   const plain = podstripe.load(many).after(placed);
+  const newBrokers = [57, 58, 59];
   const results = [
-    plain.drain(9),
-    plain.fill([57, 58, 59]),
+    plain.drain(9, { newBrokers }),
+    plain.fill(newBrokers),
     plain.rebalance(),
-    plain.changeReplicationFactor(4),
+    plain.changeReplicationFactor(4, { newBrokers }),
     plain.isolate({ canary: { pod: "canary", interval: 10 } }),
   ];
   for (const assignment of results) {

@@ -45,6 +45,10 @@ const files = {
     import Placement from "./Placement.vue";
     ${state}
     createApp(Placement, { brokers, topics }).mount("#app");`),
+  "broker-list.html": mounted(`
+    ${loaded}
+    const element = document.body.appendChild(document.createElement("podstripe-placement"));
+    Object.assign(element, { brokers: cluster.brokers, assignment: topics, pod: "canary" });`),
   "vue-state.html": mounted(`
     import { createApp, h, reactive } from "vue";
     ${loaded}
@@ -255,6 +259,11 @@ test("a cluster supplies the brokers, the topics and the rule", async (context) 
   }
   await set({ assignment, brokers: {} });
   await fails("expected a list of brokers or a cluster");
+});
+
+test("the element takes cluster.brokers", async (context) => {
+  const { shows } = await open(context, undefined, "broker-list.html");
+  await shows(SUMMARY);
 });
 
 test("a cluster works in the reactive state of Vue and React", async (context) => {

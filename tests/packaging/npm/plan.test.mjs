@@ -148,7 +148,7 @@ test("every planner, validate, audit and place can be shown", () => {
       [grown.drain(3, { topics: [small.topics[0].name], partial: true }), /per broker/, 12],
       [cluster.fix(), "Disk use per broker", 9],
       [cluster.rebalance(), "Disk use per broker, after the plan", 9],
-      [cluster.changeReplicationFactor(2), "Disk use per broker, after the plan", 9],
+      [cluster.changeReplicationFactor(2, { allowFewerReplicas: true }), "Disk use per broker, after the plan", 9],
       [cluster.balanceLeaders([2]), "Leaders per broker, after the plan", 9],
       [cluster.validate(cluster.drain(3)), "Disk use per broker, after the plan", 9],
       [cluster.audit(), "Disk use per broker", 9],
@@ -180,9 +180,25 @@ test("an audit marks stopped brokers, and shows every error", () => {
   });
 });
 
+test("a doubt about the input is a warning, listed once, and the verdict names it", () => {
+  const shortened = { name: small.topics[0].name, partitions: [{ partition: 0, replicas: [0, 1] }] };
+  const doubted = podstripe.load([small, [shortened]]);
+  const { message } = doubted.notes.find(({ code }) => code === "INPUTS_CONFLICT");
+  return shown({}, async ({ page, set }) => {
+    for (const result of [doubted.audit(), doubted.drain(3)]) {
+      await set({ result });
+      await page.getByRole("status").getByText(result.overview.headline).waitFor();
+      assert.match(result.overview.headline, /contradicts/);
+      assert.equal(await page.getByRole("img", { name: "Warnings" }).count(), 1);
+      assert.equal(await page.locator("li", { hasText: message }).count(), 1);
+      assert.equal(await page.locator("li.warning:visible", { hasText: message }).count(), 1);
+    }
+  });
+});
+
 test("what is unknown is not shown as 0", () => {
   const bare = podstripe.load([small.brokers.map(({ id }) => ({ id })), small.topics]);
-  const planned = bare.drain(3);
+  const planned = bare.drain(3, { requireRacks: false });
   return shown({ result: planned }, async ({ page }) => {
     const values = await textsOf(page.locator("[part=figure] .value"));
     assert.deepEqual([values[1], values[3]], ["unknown", "unknown"]);

@@ -42,8 +42,10 @@ export function risksOf(result: PlanResult): Risk[] {
   }
   const skipped = overview?.notChecked.map(({ what }) => what).join("; ");
   if (skipped) entries.push({ kind: "unknown", text: skipped });
-  for (const { message } of notes) {
-    if (!overview?.lines.some(({ text }) => text === message)) entries.push({ kind: "note", text: message });
+  // A rollback and an election have no findings, so their doubts are notes. A note of 0.7 has no severity.
+  for (const { message, severity = "info" } of notes) {
+    if (overview?.lines.some(({ text }) => text === message)) continue;
+    entries.push({ kind: severity === "info" ? "note" : severity, text: message });
   }
   return entries.sort(byImportance);
 }

@@ -21,6 +21,7 @@ initSync(new Uint8Array());
 const request: PlaceRequest = { brokers: [{ id: 1 }], topics: [{ name: "t", partitions: 1, replicationFactor: 1 }] };
 const placed: Placement = place(request);
 const flat: FlatPlacement = placeFlat(request);
+toReplicaAssignment(placed, null, { allowErrors: true });
 const texts: string[] = [placeJson(request), toReassignmentJson(flat), toReplicaAssignment(placed, "t"), engine().name];
 const error: typeof WholeError = PlacementError;
 audit({ brokers: [{ id: 1 }], current: flat });

@@ -15,6 +15,7 @@ for (const answer of [
   fill({ brokers, current, rack: "a", logDirs: null }),
   fix({ brokers, current }),
   changeReplicationFactor({ brokers, current, replicationFactor: 3 }),
+  changeReplicationFactor({ brokers, current, replicationFactor: 2, allowFewerReplicas: true, newBrokers: [4] }),
   balanceLeaders({ brokers, current, canary, internalTopics: true }),
 ]) {
   console.log(answer.unreachable[0]?.pod, answer.remaining, answer.rollback.partitions.length);

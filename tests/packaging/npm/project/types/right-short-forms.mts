@@ -39,3 +39,4 @@ cluster.drain([3], { pod: "canary" });
 cluster.isolate({ topics: 3 });
 // @ts-expect-error: an id is no boolean.
 await remote.drain(true);
+export const lowered: Reassigned = cluster.changeReplicationFactor(2, { allowFewerReplicas: true, newBrokers: 4 });

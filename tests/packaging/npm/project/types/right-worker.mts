@@ -12,6 +12,7 @@ const placed = await place({ brokers: adopted, topics: [{ name: "t", partitions:
 export const texts: string[] = [
   await toReassignmentJson(plan),
   await toReassignmentJson(placed),
+  await toReassignmentJson(plan, { allowErrors: true }),
   await cluster.toJson(),
 ];
 export const call: KafkajsCreateTopics = await toClientCall(placed, "kafkajs", "createTopics");

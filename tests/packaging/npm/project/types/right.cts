@@ -6,7 +6,7 @@ import { place } from "podstripe/place";
 import { load } from "podstripe/worker";
 
 const request: podstripe.PlaceRequest = {
-  brokers: [{ id: 1 }],
+  brokers: [{ id: 1, rack: null }],
   topics: [{ name: "orders", partitions: 1, replicationFactor: 1 }],
 };
 
