@@ -63,19 +63,37 @@ type BrokerMaps struct {
 	Pods  string `json:"pods,omitempty"`
 }
 
-// ToReassignmentJSON converts a [Placement], a [Plan], or its JSON to a kafka-reassign-partitions file.
+// ExportOptions has the options of the methods that export a result.
+type ExportOptions struct {
+	// AllowErrors exports a result although it has an error, or although the format leaves out its configs.
+	AllowErrors bool `json:"allowErrors,omitzero"`
+}
+
+// ToReassignmentJSON converts a [Placement], a [Plan], or its JSON to a kafka-reassign-partitions file. It fails with
+// [ErrorExportRefused] if the result has an error.
 func (engine *Engine) ToReassignmentJSON(ctx context.Context, placement any) (string, error) {
-	return text(answerOf[string](ctx, engine, "toReassignmentJson", placement))
+	return engine.ToReassignmentJSONWith(ctx, placement, ExportOptions{})
+}
+
+// ToReassignmentJSONWith is like [Engine.ToReassignmentJSON], but takes options.
+func (engine *Engine) ToReassignmentJSONWith(ctx context.Context, placement any, options ExportOptions) (string, error) {
+	return text(answerOf[string](ctx, engine, "toReassignmentJson", placement, options))
 }
 
 // ToReplicaAssignment returns one topic of a [Placement] or [Plan] as the --replica-assignment argument of
-// kafka-topics. The topic may be empty if there is only one.
+// kafka-topics. The topic may be empty if there is only one. It fails with [ErrorExportRefused] if the result has an
+// error.
 func (engine *Engine) ToReplicaAssignment(ctx context.Context, placement any, topic string) (string, error) {
+	return engine.ToReplicaAssignmentWith(ctx, placement, topic, ExportOptions{})
+}
+
+// ToReplicaAssignmentWith is like [Engine.ToReplicaAssignment], but takes options.
+func (engine *Engine) ToReplicaAssignmentWith(ctx context.Context, placement any, topic string, options ExportOptions) (string, error) {
 	var named *string
 	if topic != "" {
 		named = &topic
 	}
-	return text(answerOf[string](ctx, engine, "toReplicaAssignment", placement, named))
+	return text(answerOf[string](ctx, engine, "toReplicaAssignment", placement, named, options))
 }
 
 func text(answer *string, err error) (string, error) {

@@ -100,16 +100,26 @@ public final class Podstripe implements Calls {
     return call(BrokersText.class, "readBrokers", text, maps);
   }
 
-  /** Converts a placement or plan to a {@code kafka-reassign-partitions} file. */
+  /** Converts a placement or plan to a {@code kafka-reassign-partitions} file. A result with an error is refused. */
   public String toReassignmentJson(Object placement) {
     return call(String.class, "toReassignmentJson", placement);
   }
 
+  /** Like {@link #toReassignmentJson(Object)}, but takes options. */
+  public String toReassignmentJson(Object placement, ExportOptions options) {
+    return call(String.class, "toReassignmentJson", placement, options);
+  }
+
   /**
    * Returns one topic of a placement or plan as the {@code --replica-assignment} argument of {@code kafka-topics}. The
-   * topic may be null if there is only one.
+   * topic may be null if there is only one. A result with an error is refused.
    */
   public String toReplicaAssignment(Object placement, String topic) {
     return call(String.class, "toReplicaAssignment", placement, topic);
+  }
+
+  /** Like {@link #toReplicaAssignment(Object, String)}, but takes options. */
+  public String toReplicaAssignment(Object placement, String topic, ExportOptions options) {
+    return call(String.class, "toReplicaAssignment", placement, topic, options);
   }
 }
