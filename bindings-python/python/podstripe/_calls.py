@@ -485,7 +485,7 @@ def drain(
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
-    >>> drain(brokers, current, broker_ids=[1]).plan.partitions[0].replicas
+    >>> drain(brokers, current, broker_ids=[1], new_brokers=[2, 4]).plan.partitions[0].replicas
     (2, 3)
     """
     result: Reassigned = call("drain", locals())
@@ -624,7 +624,8 @@ def fix(
         throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
-    >>> fix(brokers, [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]).plan.partitions[0].replicas
+    >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]
+    >>> fix(brokers, current, new_brokers=[3]).plan.partitions[0].replicas
     (1, 3)
     """
     result: Reassigned = call("fix", locals())
@@ -814,7 +815,7 @@ def rebalance(
         throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
 
     >>> current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(4)]}]
-    >>> [step.percent_above_mean for step in rebalance([{"id": 1}, {"id": 2}], current).progress]
+    >>> [step.percent_above_mean for step in rebalance([{"id": 1}, {"id": 2}], current, rack_aware=False).progress]
     ['100', '50', '0']
     """
     result: Reassigned = call("rebalance", locals())
