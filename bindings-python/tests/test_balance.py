@@ -122,13 +122,14 @@ def test_a_retiring_broker_is_used_only_if_the_others_are_too_few():
     def placed(racks):
         return load(snapshot(brokers_in(racks), drained=[3])).place([Topic("t", 30, 3)], seed=1, balance=True)
 
-    assert 3 not in held(placed("abcab")) and "UNAVAILABLE_BROKERS_LISTED" not in warned(placed("abcab"))
-    assert held(placed("abc"))[3] == 30 and warned(placed("abc"))["UNAVAILABLE_BROKERS_LISTED"].brokers == (3,)
+    assert 3 not in held(placed("abcab")) and not warned(placed("abcab"))
+    assert held(placed("abc"))[3] == 30 and warned(placed("abc"))["UNAVAILABLE_BROKER"].brokers == (3,)
 
 
 def test_a_cordoned_broker_is_never_used_and_the_lost_rack_is_named():
     placed = load(snapshot(brokers_in("abcab", cordoned=[3]))).place([Topic("t", 6, 3)], seed=1, balance=True)
-    assert 3 not in held(placed) and "6 partitions" in warned(placed)["RACKS_NARROW"].message
+    assert 3 not in held(placed) and "in 2 racks but could span 3" in warned(placed)["RACKS_NARROW"].message
+    assert [(it.code, it.partition) for it in placed.warnings] == [("RACKS_NARROW", at) for at in range(6)]
 
 
 @pytest.mark.parametrize("partitions", [12, 13, 60, 1000])
@@ -228,7 +229,7 @@ def test_a_selection_never_makes_a_rule_lapse(balance):
     brokers = [Broker(id, "abc"[id % 3], "canary" if id > 6 else "stable") for id in range(1, 10)]
     cluster = load(brokers, canary=CANARY)
     small = cluster.place([Topic("t", 3, 3)], broker_ids=[1, 2, 3], balance=balance)
-    assert set(held(small)) == {1, 2, 3} and set(warned(small)) <= {"NO_ISOLATED_PARTITION"}
+    assert set(held(small)) == {1, 2, 3} and set(warned(small)) == ({"PARTIAL_VIEW"} if balance else set())
     with pytest.raises(PlacementError, match="partition 3 needs 3 brokers in pod canary, but none may be used"):
         cluster.place([Topic("t", 4, 3)], broker_ids=[1, 2, 3], balance=balance)
     with pytest.raises(PlacementError, match="partition 0 needs 3 brokers outside the isolated pods"):

@@ -197,7 +197,6 @@ def test_the_order_of_a_plans_fields_changes_nothing(change):
         assert chain(cluster, written) == chain(cluster, reordered)
 
 
-@pytest.mark.filterwarnings("ignore:.*has an error")
 def test_a_result_is_read_like_its_json():
     cases = [some_case(seed)[0] for seed in range(40)]
     clusters = [load(facts, canary=Canary("r", 2)) for facts in cases]
@@ -212,6 +211,7 @@ def test_a_result_is_read_like_its_json():
         assert chain(cluster, pickle.loads(pickle.dumps(planned))) == chain(cluster, data)
         assert chain(other, planned) == chain(other, data)
         undone = dataclasses.replace(planned, plan=planned.rollback)
-        assert chain(cluster, undone) == chain(cluster, data | {"plan": data["rollback"]})
+        # An object passes on only the counts of its findings, so a refusal of a replaced plan quotes none.
+        assert chain(cluster, undone) == chain(cluster, data | {"plan": data["rollback"], "findings": []})
         checked += bool(planned.moves)
     assert checked > 10

@@ -62,7 +62,7 @@ def test_kafka_python_grows(grown: Placement) -> None:
 
 def test_every_plan_has_the_call() -> None:
     current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]
-    brokers = [podstripe.Broker(1), podstripe.Broker(2)]
+    brokers = [podstripe.Broker(1, None), podstripe.Broker(2, None)]
     call = ("kafka-python", "alter_partition_reassignments")
     drained = podstripe.drain(brokers, current, broker_ids=[1])
     assert drained.to_client_call(*call) == drained.plan.to_client_call(*call) == {("t", 0): [2]}

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from podstripe import Canary, Topic, place, topic_hashes
+from podstripe import Canary, RacksUnknownError, Topic, place, topic_hashes
 
 RACKS = ["a", "b", "c"]
 
@@ -59,7 +59,9 @@ def test_a_client_s_node_may_have_a_pod() -> None:
 @pytest.mark.parametrize("id_key", ["broker_id", "node_id"])
 def test_a_client_s_dict_may_have_a_pod(id_key: str) -> None:
     brokers = [{id_key: id, "host": "k", "port": 1, "pod": "canary" if id > 2 else "stable"} for id in range(6)]
-    placed = place({"brokers": brokers}, [Topic("t", 10, 3)], canary=Canary("canary", interval=10), seed=1)
+    placed = place(
+        {"brokers": brokers}, [Topic("t", 10, 3)], canary=Canary("canary", interval=10), seed=1, rack_aware=False
+    )
     assert sorted(placed.topics["t"].replicas[9]) == [3, 4, 5]
 
 
@@ -70,7 +72,9 @@ def test_confluent_kafka_s_metadata_has_no_racks() -> None:
         brokers={id: SimpleNamespace(id=id, host=f"k{id}", port=9092) for id in range(6)},
         topics={},
     )
-    placed = place(metadata, [Topic("t", 30, 3)], seed=1)
+    with pytest.raises(RacksUnknownError):
+        place(metadata, [Topic("t", 30, 3)], seed=1)
+    placed = place(metadata, [Topic("t", 30, 3)], seed=1, require_racks=False)
     assert [warning.code for warning in placed.warnings] == ["RACKS_UNKNOWN"]
 
 

@@ -109,7 +109,7 @@ def test_all_calls_size_a_copy_by_a_replica_that_is_in_sync(isr, size):
     held = {2: [log(0, 1000)], 3: [log(0, 9_000_000)]}
     brokers, topics = [{"id": id} for id in range(1, 5)], [{"name": "t", "partitions": [row(0, [1, 2, 3], isr)]}]
     cluster = load(brokers, topics, log_dirs(held))
-    plan = cluster.drain(broker_ids=[2])
+    plan = cluster.drain(broker_ids=[2], rack_aware=False)
     assert plan.moves[0].bytes == size
     assert cluster.impact(plan).bytes.full_local == size
     assert cluster.batches(plan).batches[0].bytes == size
@@ -208,7 +208,10 @@ def test_a_method_names_the_part_that_it_lacks():
 
 def test_results_print_on_a_screen_and_as_tables():
     rows = [row(at, [1]) for at in range(5000)]
-    cluster = load([{"id": 1, "pod": "<b>"}, {"id": 2, "pod": "a"}], [{"name": "t", "partitions": rows}])
+    cluster = load(
+        [{"id": 1, "rack": None, "pod": "<b>"}, {"id": 2, "rack": None, "pod": "a"}],
+        [{"name": "t", "partitions": rows}],
+    )
     rule = Canary("<b>", 2)
     for result in (
         cluster,

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podstripe import Canary, _native, create_step, load, place
+from podstripe import Canary, RuleUnknownError, _native, create_step, load, place
 
 PODS = {"stable": [1, 2, 3], "canary": [4, 5, 6]}
 BROKERS = [{"id": id, "rack": "abc"[id % 3]} for id in range(1, 7)]
@@ -28,7 +28,7 @@ UNREAD = cluster(ruleProblem="denied")
 @pytest.mark.parametrize(
     ("before", "options", "now", "code"),
     [
-        (UNREAD, {}, cluster(10), "RULE_UNKNOWN"),
+        (UNREAD, {"canary": Canary("canary", 0)}, cluster(10), "RULE_UNKNOWN"),
         (cluster(10), {}, UNREAD, "RULE_UNKNOWN"),
         (cluster(), {}, cluster(10), "RULE_CONFLICT"),
         (cluster(5), {}, cluster(10), "RULE_CONFLICT"),
@@ -48,9 +48,14 @@ def test_a_rule_that_is_not_published_binds_nobody():
     assert create_step(placed, cluster(), cluster()).status == "confirm"
 
 
+def test_nothing_is_placed_under_an_unknown_rule():
+    with pytest.raises(RuleUnknownError, match="denied"):
+        UNREAD.place([topic()], seed=1)
+
+
 def test_a_placement_without_racks_is_rejected_unless_they_were_waived():
     brokers = [{"id": id} for id in range(1, 7)]
-    step = cluster().create_step(place(brokers, [topic()], seed=1), ignore_cluster_rule=True)
+    step = cluster().create_step(place(brokers, [topic()], seed=1, require_racks=False), ignore_cluster_rule=True)
     assert (step.status, step.findings[0].code) == ("rejected", "RACKS_UNKNOWN")
     assert cluster().create_step(place(brokers, [topic()], seed=1, rack_aware=False)).status == "confirm"
 

@@ -61,7 +61,7 @@ def cluster_of(brokers, topics, partitions, *, rack="zone-{}".format, pod="canar
 def results_of(cluster):
     """Returns a result of every kind."""
     partitions = min(cluster.summary.partitions, 20_000)
-    plan = cluster.isolate() if cluster.rules else cluster.change_replication_factor(2)
+    plan = cluster.isolate() if cluster.rules else cluster.change_replication_factor(2, allow_fewer_replicas=True)
     new = [Topic("wide", partitions, 3), *(Topic(f"new-{at}", 1, 3) for at in range(partitions // 10))]
     placed = cluster.place(new, seed=1)
     snapshot, name = cluster.to_json(), cluster.topics[0].name
@@ -176,7 +176,8 @@ def test_a_long_table_shows_its_size_its_ends_and_its_main_columns():
 
 
 def test_an_empty_table_names_its_columns():
-    assert repr(load([Broker(1)]).notes) == "notes: 0 rows\ncolumns: code, message"
+    columns = "code, severity, message, topic, partition, brokers, cause, pod, topics"
+    assert repr(load([Broker(1)]).notes) == f"notes: 0 rows\ncolumns: {columns}"
 
 
 def test_a_cluster_shows_its_health_and_each_broker():

@@ -67,7 +67,7 @@ def test_the_last_broker_of_a_rack_is_used_with_a_warning(doubt, code):
 
 
 def test_a_lower_factor_removes_the_replicas_of_a_suspect_first():
-    planned = doubting(4, "suspect").change_replication_factor(2, min_insync_replicas=1)
+    planned = doubting(4, "suspect").change_replication_factor(2, min_insync_replicas=1, allow_fewer_replicas=True)
     assert planned.moves and all(4 not in move.after for move in planned.moves)
 
 
@@ -105,8 +105,8 @@ def test_a_retiring_broker_is_no_spare_and_a_fourth_broker_covers_one_rack():
 def test_a_rack_that_has_only_a_retiring_broker_is_named():
     cluster = load(doubting(None, None, "aabbc", {"old": [([1, 3], GB)]}), retiring=[5], min_insync_replicas=1)
     placed = cluster.place(Topic("new", 6, 3), balance=True, seed=1)
-    assert ("RACK_RETIRING", (5,)) in [(it.code, it.brokers) for it in placed.warnings]
-    assert codes(cluster.change_replication_factor(3))["RACK_RETIRING"] == "info"
+    assert ("RACK_RETIRING", "info", (5,)) in [(it.code, it.severity, it.brokers) for it in placed.findings]
+    assert codes(cluster.change_replication_factor(3, new_brokers=[2, 4]))["RACK_RETIRING"] == "info"
 
 
 def test_enforce_waits_until_a_suspect_is_cleared(monkeypatch, tmp_path):

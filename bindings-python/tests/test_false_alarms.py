@@ -27,7 +27,7 @@ def test_a_pod_with_few_racks_fails_the_audit_and_not_each_creation():
     placed = cluster.place(Topic("new", 20, 3), seed=1)
     for result in (placed, cluster.validate(placed)):
         assert (result.verdict, severities(result)) == ("fine", {"POD_RACKS_NARROW": "info"})
-    assert "POD_RACKS_NARROW" in placed.warnings
+    assert not placed.warnings
     assert severities(cluster.after(placed).audit())["POD_RACKS_NARROW"] == "warning"
 
 

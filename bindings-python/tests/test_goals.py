@@ -2,6 +2,7 @@
 
 import json
 import pickle
+import re
 
 import pytest
 from sized_clusters import cluster_of, in_kafkas_format
@@ -114,13 +115,15 @@ def test_a_new_topic_uses_a_retiring_broker_only_if_the_others_are_too_few():
     older = apply_step(marked, 0, plan=stock().place(asked, seed=1), first=True)
     assert (older.status, codes(older)["DRAINED_BROKER"]) == ("rejected", "error")
     needed = marked.place([Topic("new", 1, len(marked.brokers))], seed=1)
-    assert 1 in held(needed) and "UNAVAILABLE_BROKERS_LISTED" in needed.warnings
+    assert 1 in held(needed) and "UNAVAILABLE_BROKER" in needed.warnings
     assert apply_step(marked, 0, plan=needed, first=True).status == "confirm"
 
 
-def test_kafkas_placer_keeps_its_assignment():
+def test_place_leaves_out_a_demoted_broker_and_generate_keeps_kafkas_assignment():
     asked = [Topic("new", 30, 3)]
-    assert held(load(stock(), demoted=[2]).place(asked, seed=1)) == held(stock().place(asked, seed=1))
+    placed = load(stock(), demoted=[2]).place(asked, seed=1)
+    assert placed.topics == stock().place(asked, seed=1, exclude_brokers=[2]).topics
+    assert 2 not in held(placed) and codes(placed)["UNUSABLE_BROKERS"] == "info"
     drained = stock().after(stock().drain([1]))
     assert codes(drained.generate(seed=1))["DRAINED_BROKER"] == "warning"
 
@@ -169,10 +172,11 @@ def test_a_limited_drain_is_remembered_and_is_no_fault():
 def test_an_empty_broker_without_a_record_is_named_in_the_summary(tmp_path):
     path = tmp_path / "cluster.json"
     path.write_text(json.dumps(unmarked(stock().after(stock().drain([1])))))
-    assert "empty broker 1" in podstripe("drain", "--snapshot", path, "--broker-list", 4).out.splitlines()[0]
+    asked = podstripe("drain", "--snapshot", path, "--broker-list", 4)
+    assert asked.code == 1 and re.match("no plan: .*broker 1 is empty", asked.out)
     for words in (("drain", "--broker-list", 4, "--retiring", 1), ("fill", "--broker-list", 1)):
         ended = podstripe(*words, "--snapshot", path)
-        assert ended.code == 0 and "empty broker" not in ended.out
+        assert ended.code == 0 and "empty broker" not in ended.out and "is empty" not in ended.out
 
 
 def test_no_election_is_proposed_for_a_demoted_or_retiring_broker():

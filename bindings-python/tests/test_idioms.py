@@ -24,7 +24,7 @@ def test_in_finds_names_ids_and_codes() -> None:
     assert CLUSTER.topics["orders"].name == "orders" and 0 in CLUSTER.topics["orders"].partitions
     assert 1 in CLUSTER.brokers and 99 not in CLUSTER.brokers
     assert "orders" in CLUSTER.place("orders: {partitions: 1}").existing
-    assert "RACKS_UNKNOWN" in place([Broker(1)], Topic("t", 1, 1)).warnings
+    assert "RACKS_UNKNOWN" in place([Broker(1)], Topic("t", 1, 1), require_racks=False).warnings
     with pytest.raises(KeyError):
         CLUSTER.topics["order"]
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from podstripe import Canary, PlacementError, Topic, load
+from podstripe import Canary, PlacementError, RacksUnknownError, Topic, load
 
 DESCRIBE = "".join(
     f"Topic: orders\tPartition: {at}\tLeader: {ids[0]}\tReplicas: {ids}\tIsr: {ids}\n"
@@ -18,15 +18,16 @@ def test_the_brokers_are_those_of_the_replicas():
     assert (audit.findings, audit.not_checked) == (listed.audit().findings, listed.audit().not_checked)
     assert "racks" in [it.what for it in audit.not_checked]
     assert any("list-endpoints" in note.message for note in audit.notes)
-    assert implied.isolate().plan == listed.isolate().plan
+    assert implied.isolate(rack_aware=False).plan == listed.isolate(rack_aware=False).plan
 
 
-def test_a_placement_warns_of_unknown_racks_until_a_map_gives_them():
-    def codes(**racks):
-        return [it.code for it in load(DESCRIBE, **OPTIONS, **racks).place([Topic("new", 4, 2)], seed=1).warnings]
-
-    assert "RACKS_UNKNOWN" in codes()
-    assert "RACKS_UNKNOWN" not in codes(racks={"a": [1, 3], "b": [2, 4]})
+def test_a_placement_is_refused_until_a_map_gives_the_racks():
+    cluster, topics = load(DESCRIBE, **OPTIONS), [Topic("new", 4, 2)]
+    with pytest.raises(RacksUnknownError):
+        cluster.place(topics, seed=1)
+    assert "RACKS_UNKNOWN" in cluster.place(topics, seed=1, require_racks=False).warnings
+    mapped = load(DESCRIBE, **OPTIONS, racks={"a": [1, 3], "b": [2, 4]})
+    assert "RACKS_UNKNOWN" not in mapped.place(topics, seed=1).findings
 
 
 def test_without_a_map_the_error_names_the_input_to_add():

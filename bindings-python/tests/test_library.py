@@ -42,7 +42,7 @@ def test_answers_are_taken_as_they_are() -> None:
     assert podstripe.audit(BROKERS, document) == podstripe.audit(BROKERS, text)
     generated = podstripe.generate(BROKERS, document, canary=CANARY, seed=2)
     assert podstripe.diff(document, generated) == podstripe.diff(document, generated.proposed)
-    moved = podstripe.change_replication_factor(BROKERS, document, 2, canary=CANARY)
+    moved = podstripe.change_replication_factor(BROKERS, document, 2, canary=CANARY, allow_fewer_replicas=True)
     assert podstripe.validate(moved, brokers=BROKERS) == podstripe.validate(moved.plan, brokers=BROKERS)
     with pytest.raises(podstripe.UnexpectedFormatError, match=r"brokers: the input contains .*; expected brokers"):
         podstripe.audit(document, document)
@@ -84,7 +84,7 @@ def test_the_buffer_is_a_sequence() -> None:
 
 
 def test_numpys_values_are_taken_for_what_they_are() -> None:
-    fenced = Broker(numpy.int64(1), fenced=numpy.bool_(True))  # type: ignore[arg-type]
+    fenced = Broker(numpy.int64(1), None, fenced=numpy.bool_(True))  # type: ignore[arg-type]
     with pytest.raises(podstripe.InvalidReplicationFactorError, match="fenced"):
         podstripe.place([fenced], [Topic("t", 1, 1)])
     of_array = podstripe.blast_radius(placed(), broker_ids=numpy.array([4, 5]))
@@ -119,7 +119,8 @@ def test_an_empty_plan_is_written_too() -> None:
 def test_help_lists_the_options_that_calls_share() -> None:
     assert "max_moves: 'int | None' = None" in pydoc.plain(pydoc.render_doc(podstripe.isolate))
     options = {name: inspect.signature(getattr(podstripe, name)).parameters for name in ("generate", "generate_text")}
-    assert options["generate"] == options["generate_text"]
+    shared = dict(options["generate_text"])
+    assert shared.pop("allow_errors") and options["generate"] == shared
     assert "`racks` and `pods` are keyed by broker id" in pydoc.plain(pydoc.render_doc(podstripe.read_brokers))
 
 

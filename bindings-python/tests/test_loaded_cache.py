@@ -37,7 +37,7 @@ def placed(cluster, options):
 
 def test_earlier_calls_change_no_result():
     expected = [placed(load(troubled()), options) for options in OPTIONS]
-    assert "no replica is in sync" in expected[0] and "broker 9" in expected[0] and "DISK_FULL" in expected[1]
+    assert "broker 4: looks stopped" in expected[0] and "broker 9" in expected[0] and "DISK_FULL" in expected[1]
     for first, second in itertools.product(range(len(OPTIONS)), repeat=2):
         cluster = load(troubled())
         placed(cluster, OPTIONS[first])

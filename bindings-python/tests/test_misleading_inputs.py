@@ -67,7 +67,7 @@ FAILED_TOPICS = {
 @pytest.mark.parametrize("source", FAILED_TOPICS)
 def test_a_topic_without_partitions_makes_the_view_partial(source: str) -> None:
     for cluster in copies(load(describe("orders"), FAILED_TOPICS[source], brokers=BROKERS)):
-        for result in (cluster.audit(), cluster.drain([3])):
+        for result in (cluster.audit(), cluster.drain([3], new_brokers=[6])):
             assert messages(result, "PARTIAL_VIEW")
             assert "refunds" in messages(result, "PARTIAL_VIEW") + messages(result, "NOT_READ")
 
@@ -136,8 +136,8 @@ def test_redpanda_is_named(source: str) -> None:
     cluster = load(*REDPANDA[source])
     parsed = [parse(it if isinstance(it, str) else json.dumps(it)) for it in REDPANDA[source]]
     for copy in (*copies(cluster), load(cluster.to_json(redact=True)), load(*parsed)):
-        notes = [note for note in copy.blast_radius(broker_ids=[1, 2]).notes if note.code == "NOT_KAFKA"]
-        assert [note.severity for note in notes] == ["warning"]
+        found = [it for it in copy.blast_radius(broker_ids=[1, 2]).findings if it.code == "NOT_KAFKA"]
+        assert [it.severity for it in found] == ["warning"]
 
 
 def test_rpk_alone_does_not_show_redpanda() -> None:

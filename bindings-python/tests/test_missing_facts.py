@@ -1,7 +1,7 @@
-"""A result is not fine if its safety depends on a missing fact, and its export is not silent if it has an error."""
+"""A result is not fine if its safety depends on a missing fact, and it is not exported if it has an error."""
 
 import json
-import warnings
+from functools import partial
 
 import pytest
 from sized_clusters import cluster_of, stock
@@ -9,7 +9,7 @@ from test_cli import podstripe
 from test_doubtful_brokers import rule_log
 from test_fair_shares import codes
 
-from podstripe import Canary, Topic, apply_step, load, parse, place
+from podstripe import Canary, ExportRefusedError, RacksUnknownError, Topic, apply_step, load, parse, place
 
 RACKS = "abcabc"
 TOPICS = stock(RACKS, [6] * 6)
@@ -33,9 +33,13 @@ def test_only_a_change_of_brokers_depends_on_racks():
     cluster = load([{"id": id} for id in range(1, 7)], page(TOPICS, 1), min_insync_replicas=2)
     with_pod = cluster.recommend(max_exposure_percent=20)
     assert with_pod.choices
-    for result in (cluster.drain(1), cluster.fix(), cluster.place(Topic("new", 3, 3)), with_pod):
+    choosers = (partial(cluster.drain, 1), cluster.fix, partial(cluster.place, Topic("new", 3, 3)))
+    for choose in choosers:
+        with pytest.raises(RacksUnknownError):
+            choose()
+    for result in (*(choose(require_racks=False) for choose in choosers), with_pod):
         assert codes(result)["RACKS_UNKNOWN"] == "warning" and result.verdict == "findings"
-    assert codes(cluster.validate(cluster.drain(1).plan))["RACKS_UNKNOWN"] == "warning"
+    assert codes(cluster.validate(cluster.drain(1, require_racks=False).plan))["RACKS_UNKNOWN"] == "warning"
     for result in (
         cluster.balance_leaders(1),
         cluster.drain(1, rack_aware=False),
@@ -72,23 +76,24 @@ def test_a_rule_that_is_not_published_yet_is_a_warning_because_apply_rejects_the
     assert "RULE_CONFLICT" not in codes(published.isolate())
 
 
-def test_an_unpublished_rule_sets_the_exit_code_only_on_request(tmp_path):
+def test_an_unpublished_rule_sets_the_exit_code_unless_it_is_ignored(tmp_path):
     snapshot = load(cluster_of(RACKS, TOPICS), rule_log({}, PODS)).to_json()
     what_if, plan = ("--snapshot", "-", "--canary-name", "canary", "--canary-interval", 3), tmp_path / "plan.json"
     for job in (("isolate", "--save", plan), ("validate", plan)):
         ended = podstripe(*job, *what_if, stdin=snapshot)
-        assert ended.code == 0 and "RULE_CONFLICT" in ended.out and "until you run podstripe publish" in ended.out
-        assert podstripe(*job, *what_if, "--fail-on", "warning", stdin=snapshot).code == 1
+        assert ended.code == 1 and "RULE_CONFLICT" in ended.out and "until you run podstripe publish" in ended.out
+        for option in (("--fail-on", "error"), ("--ignore", "RULE_CONFLICT")):
+            assert podstripe(*job, *what_if, *option, stdin=snapshot).code == 0
 
 
 EXPORTS = [
-    lambda it: it.to_reassignment_json(),
-    lambda it: it.to_client_call("kafka-python", "alter_partition_reassignments"),
+    lambda it, **options: it.to_reassignment_json(**options),
+    lambda it, **options: it.to_client_call("kafka-python", "alter_partition_reassignments", **options),
 ]
 
 
 @pytest.mark.parametrize("export", EXPORTS)
-def test_the_export_of_a_result_with_an_error_warns_its_caller(export):
+def test_the_export_of_a_result_with_an_error_needs_consent(export):
     cluster, misspelt = load(cluster_of(RACKS, TOPICS), pods=PODS), Canary("canry", 10)
     topics = [Topic("new", 6, 3)]
     for result in (
@@ -98,20 +103,18 @@ def test_the_export_of_a_result_with_an_error_warns_its_caller(export):
         place(cluster.brokers, topics, canary=misspelt),
         place(BROKERS, [*topics, Topic("wide", 1, 9)], errors="report"),
     ):
-        with pytest.warns(UserWarning, match="exporting a result that has an error: .*(canry|wide)") as caught:
-            assert export(result)
-        assert [it.filename for it in caught] == [__file__]
-    with warnings.catch_warnings():
-        warnings.simplefilter("error")
-        assert export(cluster.drain(1)) and export(cluster.place(topics))
+        with pytest.raises(ExportRefusedError, match=r"because of an error: .*(canry|wide).*allow_errors"):
+            export(result)
+        assert export(result, allow_errors=True)
+    assert export(cluster.drain(1)) and export(cluster.place(topics))
 
 
-def test_saving_a_result_with_an_error_warns_its_caller():
+def test_saving_a_result_with_an_error_needs_consent():
     cluster, misspelt = load(cluster_of(RACKS, TOPICS), pods=PODS), Canary("canry", 10)
     for result in (cluster.place(Topic("new", 6, 3), canary=misspelt), cluster.drain(1, canary=misspelt)):
-        with pytest.warns(UserWarning, match="exporting a result that has an error: .*canry") as caught:
-            assert cluster.save_plan(result)
-        assert [it.filename for it in caught] == [__file__]
+        with pytest.raises(ExportRefusedError, match=r"because of an error: .*canry.*allow_errors"):
+            cluster.save_plan(result)
+        assert cluster.save_plan(result, allow_errors=True)
 
 
 def test_the_command_shows_the_error_of_an_export_once():

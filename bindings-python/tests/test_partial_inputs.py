@@ -60,10 +60,7 @@ def test_a_listing_of_all_topics_is_complete_also_as_the_brokers():
     cluster = load(brokers=json.dumps(KCAT_JSON | {"query": {"topic": "*"}}), racks=RACKS, min_insync_replicas=2)
     for copy in (cluster, pickle.loads(pickle.dumps(cluster)), load(cluster.to_json())):
         grown = copy.place([Topic("orders", 2, 3, start_partition=6)], seed=1)
-        assert (codes(grown.warnings), codes(copy.validate(grown).findings)) == (
-            ["CREATION_REJECTED"],
-            ["UNKNOWN_PARTITION"],
-        )
+        assert codes(grown.warnings) == codes(copy.validate(grown).findings) == ["UNKNOWN_PARTITION"]
     assert codes(cluster.validate(plan("new", 0, [5])).findings) == ["CANNOT_TAKE_WRITES"]
 
 
@@ -94,7 +91,8 @@ def test_one_topic_does_not_pass_for_the_cluster(one_topic):
     implied, named = load(brokers=one_topic, racks=RACKS), load(brokers=BROKERS, current=one_topic)
     for result in (implied.audit(), implied.fix(), implied.recommend(), named.drain(broker_ids=[1]), named.rollout()):
         assert "PARTIAL_VIEW" in codes(result.findings)
-    for result in (named.audit(), named.fix(), implied.drain(broker_ids=[1], topics=["heartbeat"])):
+    drained = implied.drain(broker_ids=[1], topics=["heartbeat"], new_brokers=[4])
+    for result in (named.audit(), named.fix(), drained):
         assert "PARTIAL_VIEW" not in codes(result.findings) and "TOPICS_FILTERED" in codes(result.notes)
 
 
@@ -107,7 +105,8 @@ def test_a_full_listing_lifts_the_filter(one_topic):
 @pytest.mark.parametrize("racks", [{}, {"rack_aware": False}, {"racks": RACKS}, {"racks": RACKS | {7: "b"}}])
 def test_the_classic_placer_uses_only_the_listed_brokers(racks):
     def placed(cluster, factor=3):
-        return cluster.place([Topic("new", 8, factor)], seed=1, algorithm="classic").to_replica_assignment()
+        options = {} if "racks" in racks else {"require_racks": False}
+        return cluster.place([Topic("new", 8, factor)], seed=1, algorithm="classic", **options).to_replica_assignment()
 
     cluster = load(brokers=STOPPED, **racks)
     assert placed(cluster) == placed(load([broker for broker in cluster.brokers if broker.id != 7]))
@@ -117,8 +116,9 @@ def test_the_classic_placer_uses_only_the_listed_brokers(racks):
 
 def test_the_classic_placer_keeps_the_rule_of_a_stopped_pod():
     cluster = load(brokers=STOPPED, pods={"stable": list(RACKS), "canary": [7]}, canary=Canary("canary", 2))
-    placed = cluster.place([Topic("new", 2, 1)], seed=1, algorithm="classic")
-    assert placed.topics["new"].replicas[1] == [7] and "CREATION_REJECTED" in codes(placed.warnings)
+    placed = cluster.place([Topic("new", 2, 1)], seed=1, algorithm="classic", rack_aware=False)
+    assert placed.topics["new"].replicas[1] == [7]
+    assert [(it.code, it.brokers) for it in placed.warnings if it.severity == "error"] == [("UNAVAILABLE_BROKER", (7,))]
 
 
 @pytest.mark.parametrize("call", ["validate", "batches", "impact"])
@@ -132,6 +132,10 @@ def test_an_unknown_rule_matters_only_if_the_brokers_of_a_partition_change(call,
 def test_an_interval_of_zero_goes_on_without_the_rule(command):
     def findings(*options):
         ended = podstripe(*command.split(), *options, "--json", stdin=json.dumps(plan("orders", 0, [4, 2, 3])))
+        if command == "fix" and "--canary-interval" not in options:
+            # It chooses brokers, so it stops.
+            assert ended.code == 2
+            return [json.loads(ended.err)["code"]]
         assert ended.code in (0, 1), ended.err
         return [it["code"] for it in json.loads(ended.out)["findings"]]
 

@@ -97,7 +97,8 @@ def test_the_answer_s_objects_are_its_json(kip_brokers: list[Broker]) -> None:
     for topic in answer["topics"]:
         assert topic["replicas"] == placed.topics[topic["name"]].replicas
     assert [load["replicas"] for load in answer["load"]] == [load.replicas for load in placed.load]
-    assert [w["code"] for w in answer["warnings"]] == [w.code for w in placed.warnings] == ["NO_ISOLATED_PARTITION"]
+    assert [it["code"] for it in answer["findings"]] == [it.code for it in placed.findings] == ["NO_ISOLATED_PARTITION"]
+    assert (answer["warnings"], placed.warnings) == ([], ())
     plan = json.loads(placed.to_reassignment_json())
     assert plan["version"] == 1
     assert [entry["replicas"] for entry in plan["partitions"]] == [
@@ -131,12 +132,12 @@ def test_partitions_are_added_on_absolute_ids(kip_brokers: list[Broker]) -> None
     assert set(placed.replicas[1]) == {4, 5, 6}, "partition 19 is a canary"
 
 
-def test_racks_that_nobody_told_are_warned_of_and_racks_that_are_none_are_not() -> None:
-    unknown = place([Broker(1), Broker(2)], [Topic("t", 1, 1)], seed=1)
+def test_racks_that_nobody_told_are_refused_and_racks_that_are_none_are_not() -> None:
+    unknown = place([Broker(1), Broker(2)], [Topic("t", 1, 1)], seed=1, require_racks=False)
     assert [warning.code for warning in unknown.warnings] == ["RACKS_UNKNOWN"]
     assert place([Broker(1, None), Broker(2, UNKNOWN)], [Topic("t", 1, 1)], seed=1).warnings == ()
     with pytest.raises(podstripe.RacksUnknownError):
-        place([Broker(1)], [Topic("t", 1, 1)], require_racks=True)
+        place([Broker(1)], [Topic("t", 1, 1)])
 
 
 def test_errors_can_be_sent_to_another_process(kip_brokers: list[Broker]) -> None:

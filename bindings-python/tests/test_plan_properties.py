@@ -17,11 +17,14 @@ GB = 10**9
 NEW, LOST = [0, 1], 2
 PLANNERS = {
     "isolate": (podstripe.isolate, {}),
-    "drain": (podstripe.drain, {"broker_ids": [3]}),
+    "drain": (podstripe.drain, {"broker_ids": [3], "new_brokers": NEW}),
     "fill": (podstripe.fill, {"broker_ids": NEW}),
-    "fix": (podstripe.fix, {}),
-    "raise RF": (podstripe.change_replication_factor, {"replication_factor": 3}),
-    "lower RF": (podstripe.change_replication_factor, {"replication_factor": 2}),
+    "fix": (podstripe.fix, {"new_brokers": NEW}),
+    "raise RF": (podstripe.change_replication_factor, {"replication_factor": 3, "new_brokers": NEW}),
+    "lower RF": (
+        podstripe.change_replication_factor,
+        {"replication_factor": 2, "allow_fewer_replicas": True, "new_brokers": NEW},
+    ),
     "rebalance": (podstripe.rebalance, {}),
     "leaders": (podstripe.balance_leaders, {}),
 }

@@ -2,10 +2,25 @@
 
 import json
 import pickle
+from functools import partial
 
 import pytest
 
-from podstripe import Canary, PlacementError, Topic, _native, apply_step, audit, load, merge, parse, place, validate
+from podstripe import (
+    Canary,
+    PlacementError,
+    RacksUnknownError,
+    RuleUnknownError,
+    Topic,
+    _native,
+    apply_step,
+    audit,
+    load,
+    merge,
+    parse,
+    place,
+    validate,
+)
 
 RULE_TOPIC = "__podstripe_rule"
 PODS = {"stable": [1, 2, 3, 4], "canary": [5, 6, 7]}
@@ -45,15 +60,17 @@ def pods_of(cluster):
     return {broker.id: broker.pod for broker in cluster.brokers}
 
 
-def test_an_unread_rule_is_a_warning_of_placers_planners_and_reports():
+def test_an_unread_rule_stops_placers_and_planners_and_is_a_warning_of_reports():
     cluster = load(BROKERS, WITH_RULE_TOPIC)
     filtered = load(BROKERS, parse(json.dumps(WITH_RULE_TOPIC), topics=["orders"]))
     for each in (cluster, filtered, load(filtered.to_json()), pickle.loads(pickle.dumps(filtered))):
-        for placed in (each.place(NEW), each.explain(NEW), each.add_partitions("orders", 1)):
-            assert "RULE_UNKNOWN" in codes(placed.warnings)
-        for result in (each.audit(), each.rebalance(), each.drain(broker_ids=[1]), each.generate(), each.fix()):
-            assert "RULE_UNKNOWN" in codes(result.findings)
-    assert "give the rule and pods" in place(BROKERS, NEW, current=WITH_RULE_TOPIC).warnings[0].message
+        placers = (partial(each.place, NEW), partial(each.explain, NEW), partial(each.add_partitions, "orders", 1))
+        for choose in (*placers, each.rebalance, partial(each.drain, broker_ids=[1]), each.generate, each.fix):
+            with pytest.raises(RuleUnknownError):
+                choose()
+        assert "RULE_UNKNOWN" in codes(each.audit().findings)
+    with pytest.raises(RuleUnknownError, match="give the rule and pods"):
+        place(BROKERS, NEW, current=WITH_RULE_TOPIC)
     move = {"partitions": [{"topic": "orders", "partition": 0, "replicas": [2, 1, 3]}]}
     assert "RULE_UNKNOWN" in codes(apply_step(cluster.to_json(), 0, plan=move, first=True).findings)
 
@@ -116,8 +133,10 @@ def test_a_stopped_broker_in_an_unknown_rack_gets_replicas_only_if_its_pod_needs
         placed = load(metadata(without=[down]), pods=PODS, canary=CANARY).place(NEW, seed=1, **options)
         return {id for row in placed.topics["new"].replicas for id in row}
 
-    assert hosts(4, require_racks=True) == {1, 2, 3, 5, 6, 7}
-    assert hosts(5) == set(range(1, 8))
+    assert hosts(4) == {1, 2, 3, 5, 6, 7}
+    with pytest.raises(RacksUnknownError, match="the rack of stopped broker 5"):
+        hosts(5)
+    assert hosts(5, require_racks=False) == set(range(1, 8))
 
 
 def test_a_topic_without_partitions_is_a_partial_view_until_another_input_describes_it():

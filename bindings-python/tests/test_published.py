@@ -12,6 +12,7 @@ from sized_clusters import cluster_of, in_kafkas_format
 from podstripe import (
     Canary,
     PlacementError,
+    RuleUnknownError,
     _native,
     apply_step,
     deploy_step,
@@ -130,7 +131,9 @@ def test_an_unknown_rule_is_never_fine_and_blocks_only_changes(facts, words):
     audit = load(cluster).audit()
     (finding,) = (it for it in audit.findings if it.code == "RULE_UNKNOWN")
     assert audit.verdict != "fine" and words in finding.message and finding.message.isprintable()
-    assert codes(parse(cluster).notes) == codes(place(cluster, NEW).notes) == ["RULE_UNKNOWN"]
+    assert codes(parse(cluster).notes) == ["RULE_UNKNOWN"]
+    with pytest.raises(RuleUnknownError, match=words):
+        place(cluster, NEW)
     move = plan(orders={0: [2, 1]})
     assert codes(apply_step(cluster, 0, plan=move, first=True).findings) == ["RULE_UNKNOWN"]
     assert apply_step(cluster, 0, plan=move, first=True).status == "rejected"

@@ -59,4 +59,4 @@ def test_brokers_that_were_read_can_be_changed_and_placed_on() -> None:
     down = [replace(broker, in_controlled_shutdown=broker.id < 3) for broker in brokers]
     placed = podstripe.place(down, [Topic("t", 3, 3)], seed=1)
     assert {id for replicas in placed.topics["t"].replicas for id in replicas} == {3, 4, 5}
-    assert [warning.code for warning in placed.warnings] == ["UNUSABLE_BROKERS"]
+    assert [(it.code, it.severity) for it in placed.findings] == [("UNUSABLE_BROKERS", "info")]

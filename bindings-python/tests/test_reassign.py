@@ -74,6 +74,9 @@ class Cluster:
     def racks_of(self, brokers: Iterable[int]) -> Counter[str | None]:
         return Counter(self.racks[broker] for broker in brokers if broker in self.racks)
 
+    def empty(self) -> list[int]:
+        return [broker for broker in self.racks if not any(broker in row for row in self.rows)]
+
     def asked(self) -> dict[str, Any]:
         brokers = [
             {"id": broker, "rack": rack, "pod": self.pods[broker], "fenced": broker in self.fenced}
@@ -215,7 +218,7 @@ class Goal:
         for _ in range(clusters):
             cluster = Cluster.drawn(draw)
             tasks = {at: task for at in range(len(cluster.rows)) if (task := self.task(cluster, at))}
-            planned = self.call(**cluster.asked(), **self.options, partial=True)
+            planned = self.call(**cluster.asked(), **self.options, partial=True, new_brokers=cluster.empty())
             yield cluster, tasks, {row.partition: tuple(row.replicas) for row in planned.plan.partitions}
 
 
@@ -223,8 +226,8 @@ GOALS = {
     "isolate": Goal(podstripe.isolate, isolating, {}),
     "drain": Goal(podstripe.drain, draining, {"broker_ids": [0, 1]}),
     "fix": Goal(podstripe.fix, fixing, {}),
-    "more": Goal(podstripe.change_replication_factor, resizing(4), {"replication_factor": 4}),
-    "fewer": Goal(podstripe.change_replication_factor, resizing(2), {"replication_factor": 2}),
+    "more": Goal(podstripe.change_replication_factor, resizing(4), {"replication_factor": 4, "topics": ["t"]}),
+    "fewer": Goal(podstripe.change_replication_factor, resizing(2), {"replication_factor": 2, "topics": ["t"]}),
 }
 
 

@@ -233,8 +233,8 @@ def test_a_withheld_plan_cannot_be_exported():
         with pytest.raises(ValueError, match="this result has no plan"):
             export()
     partial = cluster.isolate(partial=True)
-    with pytest.warns(UserWarning, match="cannot reach the goal"):
-        assert partial.unreachable and partial.to_reassignment_json() == partial.plan.to_reassignment_json()
+    assert partial.unreachable and partial.to_reassignment_json() == partial.plan.to_reassignment_json()
+    assert [it.severity for it in partial.findings if "cannot reach the goal" in it.message] == ["warning"] * 2
 
 
 @pytest.mark.parametrize("max_exposure_percent", [10, 50])

@@ -42,7 +42,8 @@ def test_fewer_racks_than_before_need_consent(before, after, is_refused):
 
 def test_a_lower_replication_factor_needs_no_such_consent():
     cluster = stock({"t": [([1, 2, 3], GB)]})
-    assert apply_step(cluster.to_json(), 0, plan=cluster.change_replication_factor(2), first=True).status == "confirm"
+    planned = cluster.change_replication_factor(2, topics=["t"])
+    assert apply_step(cluster.to_json(), 0, plan=planned, first=True).status == "confirm"
 
 
 @pytest.mark.parametrize(("records", "suspect"), [(SUSPECTED, 3), (DEPLOYING, 2)])
@@ -91,7 +92,7 @@ def test_a_new_topic_is_not_led_by_a_suspect(records, replicas, is_refused):
 @pytest.mark.parametrize("is_partial", [False, True])
 def test_a_drain_fails_if_its_broker_keeps_a_replica_unless_it_is_partial(is_partial):
     cluster = stock({"t": [([1, 2, 3], GB)] * 2})
-    planned = cluster.drain(3, max_moves=1 if is_partial else None)
+    planned = cluster.drain(3, max_moves=1 if is_partial else None, new_brokers=[6, 9])
     moved = [(list(row.replicas), GB) for row in cluster.after(planned).topics[0].partitions]
     later = stock({"t": moved, "late": [([3], GB)]})
     step = apply_step(later.to_json(), 0, plan=planned, first=True)

@@ -77,9 +77,8 @@ def test_a_lower_replication_factor_is_not_advised_while_it_would_lose_a_rack(la
     cluster = edited(cluster, lambda it: it["topics"][0]["partitions"][0]["isr"].remove(lagging))
     mixed = cause(cluster.audit(), "REPLICATION_FACTOR")
     assert (mixed.remedy is not None, "would lose a rack" in mixed.message) == (is_advised, not is_advised)
-    assert (
-        apply_step(cluster, 0, plan=cluster.change_replication_factor(3), first=True).status == "confirm"
-    ) == is_advised
+    planned = cluster.change_replication_factor(3, topics=["t"])
+    assert (apply_step(cluster, 0, plan=planned, first=True).status == "confirm") == is_advised
 
 
 def test_a_misplaced_topic_does_not_keep_a_full_disk_from_its_rebalance():
@@ -119,7 +118,7 @@ def test_mixed_factors_get_the_factor_that_most_partitions_have():
 
 def test_only_a_plan_that_lowers_the_factor_is_blamed_for_min_isr():
     cluster = with_configs(cluster_of(RACKS, stock(RACKS, [12])), {"min.insync.replicas": "2"})
-    lowered = cluster.change_replication_factor(2)
+    lowered = cluster.change_replication_factor(2, allow_fewer_replicas=True)
     assert codes(lowered)["MIN_ISR_NEEDS_ALL_REPLICAS"] == "warning"
     assert cause(lowered, "MIN_ISR_NEEDS_ALL_REPLICAS").advice.startswith("lower min.insync.replicas")
     assert codes(cluster.after(lowered).drain(1))["MIN_ISR_NEEDS_ALL_REPLICAS"] == "info"

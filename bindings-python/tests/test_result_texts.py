@@ -10,7 +10,7 @@ from podstripe import PlacementError, Topic, load
 
 SNAPSHOT = snapshot(brokers_in("abcabc"), {"orders": [([1, 2, 3], 5), ([2, 3, 4], 5), ([3, 4, 5], 5)]})
 CLUSTER = load(SNAPSHOT)
-PLAN = CLUSTER.drain([3])
+PLAN = CLUSTER.drain([3], new_brokers=[6])
 
 RESULTS = {
     "drain": PLAN,

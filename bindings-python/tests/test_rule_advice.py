@@ -13,8 +13,8 @@ def topic(*rows, **configs):
 
 def test_a_growth_without_canaries_speaks_of_the_new_partitions():
     cluster = load(BROKERS, current=[topic([4, 5, 6], [1, 2, 3])], canary=RULE)
-    [warning] = cluster.add_partitions("t", 1).warnings
-    assert "no new partition matches a rule" in warning.message
+    [finding] = (it for it in cluster.add_partitions("t", 1).findings if it.code == "NO_ISOLATED_PARTITION")
+    assert finding.severity == "info" and "no new partition matches a rule" in finding.message
 
 
 def test_narrow_racks_under_a_rule_advise_isolating_first():

@@ -88,8 +88,14 @@ def test_a_plan_that_lets_a_suspect_lead_is_a_warning():
     cluster = load(stock(), SUSPECTED)
     assert findings(cluster.validate(plan)) == [("warning", (3,))]
     placed = cluster.place([Topic("new", 18, 3)], seed=1)
-    leading = {replicas[0] for replicas in placed.topics["new"].replicas} & {1, 2, 3}
-    assert [set(it.brokers) for it in placed.warnings if it.code == "SUSPECT_BROKER"] == [leading]
+    assert {id for replicas in placed.topics["new"].replicas for id in replicas} == set(range(4, 10))
+    assert [(it.code, it.brokers) for it in placed.findings] == [
+        ("UNUSABLE_BROKERS", (1,)),
+        ("UNUSABLE_BROKERS", (2, 3)),
+    ]
+    # A suspect that is needed does not lead.
+    needed = cluster.place([Topic("new", 18, 8)], seed=1).topics["new"].replicas
+    assert all({2, 3} <= set(replicas[1:]) for replicas in needed)
 
 
 def test_audit_says_how_many_partitions_the_suspects_still_lead():

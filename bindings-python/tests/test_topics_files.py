@@ -137,12 +137,12 @@ def test_only_the_difference_is_planned_and_a_second_run_plans_nothing(balance):
         "prices": (0, 12),
         "orders": (2, 3),
     }
-    assert [(it.code, it.topics) for it in placed.warnings] == [("KEYS_MOVE", ("orders",))]
+    assert [(it.code, it.severity, it.topics) for it in placed.findings] == [("KEYS_MOVE", "info", ("orders",))]
     assert cluster.validate(placed).verdict == "fine"
     for plan in (placed, placed.to_json(), cluster.save_plan(placed)):
         later = cluster.after(plan)
         again = later.place(files, balance=balance)
-        assert (dict(again.topics), again.warnings, again.notes, len(again.existing)) == ({}, (), (), 3)
+        assert (dict(again.topics), again.findings, again.notes, len(again.existing)) == ({}, (), (), 3)
     assert later.validate(later.save_plan(again)).verdict == "fine"
     assert later.after(again).summary.partitions == 20
     assert not {"SIZES_UNKNOWN", "MIN_ISR_UNKNOWN"} & {it.code for it in later.drain(broker_ids=[4]).findings}
@@ -157,7 +157,8 @@ def test_differences_are_reported_and_left_alone():
         ("replicationFactor", "3", "2"),
         ("min.insync.replicas", "1", "2"),
     ]
-    assert [(it.code, "retention.ms" in it.message) for it in placed.notes] == [("CONFIGS_UNKNOWN", True)]
+    named = [(it.code, "retention.ms" in it.message) for it in placed.warnings]
+    assert named == [("TOPIC_DIFFERS", False), ("CONFIGS_UNKNOWN", True)]
 
 
 @pytest.mark.parametrize(
@@ -171,8 +172,8 @@ def test_other_spellings_of_a_value_are_no_difference(current, desired, differs)
     assert bool(placed.existing[0].differences) == differs and not placed.notes
 
 
-def test_without_the_clusters_topics_a_note_says_that_all_are_new():
-    assert "every topic is planned as new" in place(BROKERS, EXAMPLES / "list.yaml").notes[0].message
+def test_without_the_clusters_topics_a_warning_says_that_all_are_new():
+    assert "every topic is planned as new" in place(BROKERS, EXAMPLES / "list.yaml").warnings[0].message
 
 
 def test_configs_reach_each_client():

@@ -96,7 +96,7 @@ def test_the_brokers_of_an_offline_partition_do_not_restart_together():
 def test_a_lower_replication_factor_warns_if_one_rack_can_then_stop_writes(racks, warns):
     facts = json.loads(snapshot(brokers_in(racks), {"t": [([1, 2, 3, 4], GB)]}))
     facts["topics"][0]["configs"]["min.insync.replicas"] = "2"
-    assert ("REDUNDANCY_REDUCED" in codes(load(facts).change_replication_factor(3))) == warns
+    assert ("REDUNDANCY_REDUCED" in codes(load(facts).change_replication_factor(3, topics=["t"]))) == warns
 
 
 def test_a_single_replica_of_a_shared_topic_is_reported_before_it_exists():
@@ -107,11 +107,11 @@ def test_a_single_replica_of_a_shared_topic_is_reported_before_it_exists():
 
 
 @pytest.mark.parametrize("balance", [False, True])
-def test_new_partitions_in_a_pod_of_one_rack_are_a_warning(balance):
+def test_new_partitions_in_a_pod_of_one_rack_are_reported(balance):
     pods = {"canary": [1, 2, 3], "stable": [4, 5, 6]}
     cluster = load(snapshot(brokers_in("aaaabc")), pods=pods, canary=Canary("canary", 2))
     placed = cluster.place([Topic("new", 6, 3)], seed=1, balance=balance)
-    assert "POD_RACKS_NARROW" in placed.warnings and "POD_RACKS_NARROW" in codes(cluster.validate(placed))
+    assert codes(placed)["POD_RACKS_NARROW"] == codes(cluster.validate(placed))["POD_RACKS_NARROW"] == "info"
     assert "POD_RACKS_NARROW" not in codes(cluster.place([Topic("short", 1, 3)], seed=1, balance=balance))
 
 
@@ -144,7 +144,7 @@ def test_isolation_does_not_hold_while_a_misplaced_replica_is_leaving():
 
 def test_apply_warns_if_a_newer_topic_stays_on_the_drained_broker():
     cluster = cluster_of("abcaa", BESIDE_FOUR)
-    plan = cluster.save_plan(cluster.drain([1]))
+    plan = cluster.save_plan(cluster.drain([1], new_brokers=[4]))
     assert json.loads(plan)["drains"] == [1]
     plan = (COMPAT / "saved-plan-3-drain.json").read_text()
     assert "drains" not in json.loads(cluster.save_plan(cluster.rebalance()))
@@ -169,7 +169,7 @@ def test_isolate_names_an_exemption_that_matches_no_topic():
 
 def test_after_remembers_a_drain_until_the_broker_is_filled():
     cluster = cluster_of("abcaa", BESIDE_FOUR)
-    drained = cluster.after(cluster.drain([1]))
+    drained = cluster.after(cluster.drain([1], new_brokers=[4]))
     assert receivers(drained.drain([5])) == {4}
     assert drained.after(drained.fill([1])).summary.settings.published.drained == ()
 
@@ -214,7 +214,7 @@ def test_planners_neither_prefer_nor_keep_a_replica_that_may_lack_records():
     cluster = load(facts)
     for planned in (cluster.balance_leaders(), cluster.balance_leaders([1]), cluster.rebalance()):
         assert {move.after[0] for move in planned.moves if move.after[0] != move.before[0]} == {3}
-    assert {move.removed for move in cluster.change_replication_factor(2).moves} == {(2,)}
+    assert {move.removed for move in cluster.change_replication_factor(2, topics=["t"]).moves} == {(2,)}
 
 
 def with_empty_replica(replicas, **state):

@@ -21,11 +21,9 @@ from podstripe.typing import (
     CurrentLike,
     FindingCode,
     IdsLike,
-    NoteCode,
     PlanLike,
     RemedyCall,
     Severity,
-    WarningCode,
 )
 
 PLAN = '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2]}]}'
@@ -96,7 +94,7 @@ def test_every_input_is_taken_in_every_form(tmp_path: Path) -> None:
     for each in brokers(tmp_path):
         assert len(podstripe.audit(each, PLAN).load) == 3
     for each in brokers(tmp_path):
-        assert podstripe.place(each, [Topic("t", 1, 3)], seed=1).topics["t"].partitions == 1
+        assert podstripe.place(each, [Topic("t", 1, 3)], seed=1, require_racks=False).topics["t"].partitions == 1
     for plan in plans(tmp_path):
         assert podstripe.validate(plan, brokers=BROKERS).load
     for plan in plans(tmp_path):
@@ -117,9 +115,10 @@ def test_codes_are_known_to_type_checkers() -> None:
     found: list[FindingCode] = [finding.code for finding in answer.findings]
     assert "UNKNOWN_BROKER" in found and answer.causes[0].code == "BROKER_NOT_REGISTERED"
     assert answer.causes[0].findings["UNKNOWN_BROKER"] == 1
-    notes: list[NoteCode] = [note.code for note in podstripe.parse("log line\n" + PLAN).notes]
+    notes: list[FindingCode] = [note.code for note in podstripe.parse("log line\n" + PLAN).notes]
     assert notes == ["LINES_SKIPPED"]
-    warnings: list[WarningCode] = [warning.code for warning in podstripe.place([Broker(1)], [], seed=1).warnings]
+    placed = podstripe.place([Broker(1)], [], seed=1, require_racks=False)
+    warnings: list[FindingCode] = [warning.code for warning in placed.warnings]
     assert warnings == ["RACKS_UNKNOWN"]
     with pytest.raises(podstripe.PlacementError) as caught:
         podstripe.parse("")

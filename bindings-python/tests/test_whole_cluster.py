@@ -39,7 +39,10 @@ def in_pod(placed, topic):
 def test_a_cluster_places_as_the_function_does(options):
     placed = CLUSTER.place([*NEW, Topic("payroll", 8, 3)], seed=1, **options)
     expected = podstripe.place(CLUSTER.brokers, [*NEW, Topic("payroll", 8, 3)], canary=CANARY, seed=1, **options)
-    assert placed == expected and json.loads(placed.to_json()).items() > json.loads(expected.to_json()).items()
+    ours, theirs = json.loads(placed.to_json()), json.loads(expected.to_json())
+    # Only the cluster has an ID, and it can check more.
+    differing = {key for key in ours | theirs if ours.get(key) != theirs.get(key)}
+    assert placed == expected and differing == {"clusterId", "notChecked", "overview"}
     assert (in_pod(placed, "new"), in_pod(placed, "payroll")) == ([3, 7], [])
 
 

@@ -339,7 +339,7 @@ def test_impact_names_a_move_whose_rate_is_unknown():
 
 def test_a_throttle_is_checked_even_if_no_size_is_known():
     cluster = load(json.dumps(json.loads(BUSY) | {"logDirs": None}))
-    for result in (cluster.impact(MOVES, throttle=3 * MB), cluster.drain([2], throttle=3 * MB)):
+    for result in (cluster.impact(MOVES, throttle=3 * MB), cluster.drain([2], throttle=3 * MB, new_brokers=[5])):
         assert "THROTTLE_TOO_LOW" in {it.code for it in result.findings}
 
 
@@ -375,7 +375,7 @@ def test_a_planner_never_suggests_a_throttle_that_is_too_low(tmp_path):
 
     low, enough, for_tool = drain("3MB"), drain("8MB"), drain("8MB --reassignment-json")
     assert (low.returncode, enough.returncode, for_tool.returncode) == (1, 0, 0)
-    assert low.stdout.splitlines()[0].endswith("change; 1 warning")
+    assert "change; 1 warning (at 3.0 MB/s, 4 moves would never finish" in low.stdout.splitlines()[0]
     assert "THROTTLE_TOO_LOW" in {it["code"] for it in json.loads(drain("3MB --json").stdout)["findings"]}
     assert low.stdout.endswith("--throttle 6MB --measure-writes 1m\n")
     assert enough.stdout.endswith("--throttle 8MB --measure-writes 1m\n")
