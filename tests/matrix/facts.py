@@ -41,6 +41,7 @@ FACTS = {
     "rack awareness": lambda it: settings(it).get("rackAware") is False,
     "retiring": lambda it: settings(it).get("retiring") == [3],
     "demoted": lambda it: settings(it).get("demoted") == [2],
+    "new broker": lambda it: settings(it).get("newBrokers") == [1],
     "replicas": lambda it: sorted(second_partition(it).get("replicas", ())) == [4, 5, 6],
     "leader": lambda it: second_partition(it).get("leader") == 4,
     "isr": lambda it: sorted(second_partition(it).get("isr", ())) == [4, 5],
@@ -91,5 +92,6 @@ FIELDS = {
         "published": "published",
         "retiring": "retiring",
         "demoted": "demoted",
+        "newBrokers": "new broker",
     },
 }

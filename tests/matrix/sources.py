@@ -121,7 +121,14 @@ def own_brokers():
 
 def saved_snapshot():
     groups = [{"id": "billing", "topics": ["orders"]}]
-    settings = {"rules": RULE, "rackAware": False, "minInsyncReplicas": 3, "retiring": [3], "demoted": [2]}
+    settings = {
+        "rules": RULE,
+        "rackAware": False,
+        "minInsyncReplicas": 3,
+        "retiring": [3],
+        "demoted": [2],
+        "newBrokers": [1],
+    }
     topics = [{"name": "orders", "partitions": [{"partition": at, "replicas": ids} for at, ids, _ in ROWS]}]
     parts = {"brokers": json.loads(own_brokers()), "topics": topics, "groups": groups, "settings": settings}
     parts["writeRates"] = [{"topic": "orders", "seconds": 60, "bytesPerSecond": [500, None]}]
@@ -137,7 +144,7 @@ SOURCES = {
     ),
     "saved snapshot": Source(
         saved_snapshot(),
-        "stopping, rule, rack awareness, min ISR, retiring, demoted, group, undescribed topic, write rate",
+        "stopping, rule, rack awareness, min ISR, retiring, demoted, new broker, group, undescribed topic, write rate",
         "brokers current groups voters",
         "snapshot",
     ),

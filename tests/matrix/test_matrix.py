@@ -3,7 +3,7 @@
 import json
 import subprocess
 import sys
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import get_args
 
@@ -48,6 +48,14 @@ def test_no_fact_holds_without_its_source():
     assert [fact for fact, holds in FACTS.items() if holds(bare)] == ["replicas", "size"]
 
 
+def outcome(place):
+    """Returns a placement as JSON, or the fact that it lacks."""
+    try:
+        return place().to_json()
+    except (podstripe.RacksUnknownError, podstripe.RuleUnknownError) as error:
+        return error.code
+
+
 @each_source
 def test_a_function_answers_as_the_loaded_cluster_does(name):
     source = SOURCES[name]
@@ -60,8 +68,12 @@ def test_a_function_answers_as_the_loaded_cluster_does(name):
             ), argument
         if argument in ("brokers", "current"):
             topics = [podstripe.Topic("new", 4, 2)]
-            placed = podstripe.place(topics=topics, seed=1, **{"brokers": None} | given)
-            assert placed.to_json() == podstripe.load(**given).place(topics, seed=1).to_json(), argument
+            function = partial(podstripe.place, topics=topics, seed=1, **{"brokers": None} | given)
+            method = partial(podstripe.load(**given).place, topics, seed=1)
+            assert outcome(function) == outcome(method), argument
+            if not outcome(method).startswith("{"):
+                waived = {"require_racks": False, "canary": podstripe.Canary("canary", 0)}
+                assert function(**waived).to_json() == method(**waived).to_json(), argument
 
 
 @pytest.mark.parametrize("name", [name for name, source in SOURCES.items() if source.format and source.arguments])

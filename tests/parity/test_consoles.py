@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from consoles import OFFSETS, Akhq, Json, KafkaUi, Redpanda, generate, snapshot
 
-from podstripe import Cluster, PlacementError, load, parse
+from podstripe import Cluster, PlacementError, RacksUnknownError, load, parse
 
 CLUSTER = generate(1)
 UI, REDPANDA, AKHQ = KafkaUi(CLUSTER), Redpanda(CLUSTER), Akhq(CLUSTER)
@@ -49,6 +49,15 @@ def plans(cluster: Cluster) -> Json:
     return [essence(json.loads(it.to_json())) for it in (cluster.drain(3), cluster.rebalance(), cluster.fix())]
 
 
+def without_broker_errors(result: Json) -> Json:
+    """Returns a result as it would be without these warnings, which it must have."""
+    rest = {key: [it for it in result[key] if it["code"] != "BROKER_ERRORS"] for key in ("findings", "causes")}
+    count = len(result["findings"]) - len(rest["findings"])
+    assert count and result["verdict"] == "findings"
+    counts = result["counts"] | {"warning": result["counts"]["warning"] - count}
+    return result | rest | {"counts": counts, "verdict": "findings" if counts["error"] or counts["warning"] else "fine"}
+
+
 def in_javascript(package: str, calls: Json, inputs: list[list[Json]]) -> Json:
     command = ["node", Path(__file__).with_name("consoles.mjs"), package, json.dumps(calls)]
     ran = subprocess.run(command, input=json.dumps(inputs), capture_output=True, text=True, timeout=300)
@@ -60,7 +69,7 @@ def gaps(*inputs: Json) -> str:
     """Returns why a drain is partial. A saved copy of the cluster must agree."""
     cluster = load(*inputs)
     own, saved = (
-        [finding.message for finding in loaded.drain(3).findings if finding.code == "PARTIAL_VIEW"]
+        [finding.message for finding in loaded.drain(3, require_racks=False).findings if finding.code == "PARTIAL_VIEW"]
         for loaded in (cluster, load(cluster.to_json()))
     )
     assert bool(own) == bool(saved)
@@ -78,7 +87,11 @@ def test_plans_are_those_of_a_snapshot(console: Console, seed: int, down: int | 
     expected = plans(load(snapshot(cluster)))
     assert expected[0]["moves"] and all(move["bytes"] for move in expected[0]["moves"])
     for inputs in arrangements(console(cluster), seed):
-        assert plans(load(*inputs)) == expected
+        results = plans(load(*inputs))
+        if console is Redpanda and down:
+            # Only this console reports that the stopped broker did not answer.
+            results = [without_broker_errors(it) for it in results]
+        assert results == expected
 
 
 @pytest.mark.parametrize("package", ["podstripe", "podstripe-node", "podstripe/create"])
@@ -148,7 +161,9 @@ def test_a_topic_that_only_the_logs_show_is_a_gap() -> None:
 def test_reassignments_in_progress_are_not_checked(console: KafkaUi | Redpanda | Akhq) -> None:
     cluster = load(console.brokers(), *console.pages())
     for loaded, is_skipped in ((cluster, True), (load(cluster.to_json()), True), (load(snapshot(CLUSTER)), False)):
-        assert ("reassignments in progress" in [it.what for it in loaded.drain(3).not_checked]) == is_skipped
+        assert (
+            "reassignments in progress" in [it.what for it in loaded.drain(3, require_racks=False).not_checked]
+        ) == is_skipped
 
 
 def test_the_reassignments_of_redpanda_console_are_not_taken_for_replicas() -> None:
@@ -245,8 +260,10 @@ def test_an_unusable_fact_is_noted_until_another_response_has_it() -> None:
 
 
 def test_missing_racks_and_configs_stay_unknown() -> None:
-    codes = {finding.code for finding in load(UI.brokers(), UI.pages()).drain(3).findings}
-    assert "RACKS_UNKNOWN" in codes
+    cluster = load(UI.brokers(), UI.pages())
+    with pytest.raises(RacksUnknownError):
+        cluster.drain(3)
+    assert "RACKS_UNKNOWN" in cluster.drain(3, require_racks=False).findings
     configs = REDPANDA.topic_configs()
     configs["topicDescriptions"][1].update(configEntries=[], error={"code": 29})
     inputs = (REDPANDA.cluster_info(), REDPANDA.details(), configs)

@@ -35,8 +35,8 @@ CALLS = {
     "fix": (None, {}, ["fix"]),
     "changeReplicationFactor": (
         "replicationFactor",
-        {"replicationFactor": 2},
-        ["change-replication-factor", "--replication-factor", "2"],
+        {"replicationFactor": 2, "allowFewerReplicas": True},
+        ["change-replication-factor", "--replication-factor", "2", "--allow-fewer-replicas"],
     ),
     "rebalance": (None, {}, ["rebalance"]),
     "balanceLeaders": (None, {}, ["balance-leaders"]),
@@ -143,17 +143,13 @@ def test_all_routes_agree(folder, javascript, call):
     results = in_python(folder, call) | by_command(folder, call) | javascript[0][call] | javascript[1][call]
     expected = comparable(call, results["Python, object, snapshot"])
     for route, result in results.items():
-        if call == "place" and route.endswith("function, files"):
-            # The function takes disks only as part of a snapshot.
-            others = {
-                key: [it for it in expected[key] if it["code"] not in ("DISK_NEARLY_FULL", "DISK_FULL")]
-                for key in ("warnings", "findings")
-            }
-            assert (
-                comparable(call, result).items()
-                >= (others | {"topics": expected["topics"], "load": expected["load"]}).items()
-            ), route
-            assert "disk space" in [it["what"] for it in result["notChecked"]]
+        if call in ("place", "explain") and route.endswith("function, files"):
+            # The function takes disks only as part of a snapshot, so it cannot leave out a broker that is full.
+            files = {part: folder / FILES[part] for part in ("brokers", "current")}
+            without_disks = podstripe.load(**files, pods=folder / "pods.json", canary=CANARY)
+            placed = getattr(without_disks, call)(**{snake(name): value for name, value in CALLS[call][1].items()})
+            assert comparable(call, result) == comparable(call, json.loads(placed.to_json())), route
+            assert call == "explain" or "disk space" in [it["what"] for it in result["notChecked"]]
         else:
             assert comparable(call, result) == expected, route
 

@@ -39,6 +39,7 @@ def folder(request, tmp_path_factory):
 
 def add(snapshot, pods, ids, rack, pod):
     pods[pod] += ids
+    snapshot["settings"] = {"rules": [{"pod": "canary", "interval": 4}], "newBrokers": ids}
     for id in ids:
         snapshot["brokers"].append({"id": id, "rack": rack, "fenced": False})
         empty = {"logDir": "/data", "error": None, "partitions": []}

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from troubled import TROUBLES, Troubled
 
-from podstripe import Topic, apply_step, load
+from podstripe import RacksUnknownError, Topic, apply_step, load
 from podstripe.cli.app import application, run
 
 ROOT = Path(__file__).parents[2]
@@ -48,6 +48,13 @@ def test_following_the_advice_ends_and_what_remains_names_its_obstacle(seed, com
         if advised is None:
             break
         code, planned = command(*shlex.split(advised[1]))
+        if asked := re.search(
+            r"\bbrokers? ([\d, ]+) (?:is|are) empty, and may be new or already drained; list", planned
+        ):
+            # Only the operator knows that these brokers were not drained.
+            new = asked[1].split(", ")
+            assert code == 1 and not set(map(int, new)) & cluster.retiring.union(*cluster.replicas.values())
+            code, planned = command(*shlex.split(advised[1]), "--new-brokers", ",".join(new))
         assert code in (0, 1) and planned.startswith("plan to"), (advised[1], planned)
         saved = Path("plan.json").read_text()
         assert first_step(cluster, saved).status == "confirm", (advised[1], planned)
@@ -117,15 +124,20 @@ def test_apply_accepts_what_is_fine_and_no_doubtful_broker_is_chosen_needlessly(
 NODE = """
 const [text, jobs] = JSON.parse(fs.readFileSync(0));
 const cluster = require("podstripe").load(text);
-const run = ([call, { brokerIds, replicationFactor, ...options }]) =>
-  cluster[call](...[brokerIds ?? replicationFactor].filter(Boolean), options);
+function run([call, { brokerIds, replicationFactor, ...options }]) {
+  try {
+    return cluster[call](...[brokerIds ?? replicationFactor].filter(Boolean), options);
+  } catch (error) {
+    return { refusal: error.code };
+  }
+}
 console.log(JSON.stringify(jobs.map(run)));
 """
 
 
 @pytest.mark.parametrize("has_racks", [True, False])
 @pytest.mark.parametrize("seed", [0, 4, 8])
-def test_every_route_has_the_same_verdict_which_is_not_fine_without_racks(seed, has_racks, command):
+def test_every_route_has_the_same_verdict_and_chooses_no_broker_without_racks(seed, has_racks, command):
     cluster = Troubled(seed)
     text, work = cluster.snapshot(has_racks=has_racks), jobs(cluster)
     Path("now.json").write_text(text)
@@ -133,12 +145,16 @@ def test_every_route_has_the_same_verdict_which_is_not_fine_without_racks(seed, 
         ["node", "-e", NODE], input=json.dumps([text, work]).encode(), cwd=ROOT / "target/npm"
     )
     for (call, arguments), of_node in zip(work, json.loads(printed), strict=True):
-        of_python = json.loads(in_python(load(text), call, arguments).to_json())
         code, output = command(*on_command_line(call, arguments), "--snapshot", "now.json", "--json")
+        if not has_racks and call != "balanceLeaders":
+            with pytest.raises(RacksUnknownError):
+                in_python(load(text), call, arguments)
+            assert (of_node, code, output) == ({"refusal": "RACKS_UNKNOWN"}, 2, "")
+            continue
+        of_python = json.loads(in_python(load(text), call, arguments).to_json())
         for other in (of_node, json.loads(output)):
             assert [other[it] for it in ("verdict", "findings", "plan")] == [
                 of_python[it] for it in ("verdict", "findings", "plan")
             ]
         assert code == (of_python["verdict"] != "fine")
-        if not has_racks and (call == "fix" or any(it["added"] for it in of_python["moves"])):
-            assert ("warning", "RACKS_UNKNOWN") in [(it["severity"], it["code"]) for it in of_python["findings"]]
+        assert has_racks or not any(it["added"] for it in of_python["moves"])

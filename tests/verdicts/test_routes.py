@@ -11,7 +11,7 @@ import pytest
 import views
 from truth import GB, Truth
 
-from podstripe import InvalidRequestError, Topic, apply_step, load, merge, parse, place
+from podstripe import ExportRefusedError, InvalidRequestError, Topic, apply_step, load, merge, parse, place
 from podstripe._reads import READS, TOPIC_CONFIGS
 
 ROOT = Path(__file__).parents[2]
@@ -30,21 +30,33 @@ def loaded(truth, **changes):
     return load(views.snapshot(truth, **changes))
 
 
+def one_per_zone(truth, needed):
+    """Returns so few brokers that a placement cannot leave out this one."""
+    return sorted({truth.nodes[id].zone: id for id in (*truth.nodes, needed)}.values())
+
+
 def serious(result):
     return {it.code: it.severity for it in result.findings if it.severity != "info"}
 
 
-def agreed(cluster, placed):
-    """Returns the errors and warnings of a placement, which must be the same by every route."""
-    saved = cluster.save_plan(placed)
-    results = [cluster.validate(it) for it in (placed, saved, cluster.save_plan(saved))] + [cluster.create_step(placed)]
-    results += [apply_step(cluster.to_json(), 0, plan=it, first=True) for it in (placed, saved)]
-    results += [pickle.loads(pickle.dumps(placed))]
-    assert [serious(it) for it in results] == [serious(placed)] * len(results)
+def agreed(cluster, placed, of_placer=()):
+    """Returns the errors and warnings of a placement. Apart from the placer's, they are the same by every route."""
+    expected = serious(placed)
+    assert serious(pickle.loads(pickle.dumps(placed))) == expected
+    for code in of_placer:
+        del expected[code]
     is_rejected = "error" in serious(placed).values()
+    if is_rejected:
+        with pytest.raises(ExportRefusedError):
+            cluster.save_plan(placed)
+    saved = cluster.save_plan(placed, allow_errors=is_rejected)
+    again = cluster.save_plan(saved, allow_errors=is_rejected)
+    results = [cluster.validate(it) for it in (placed, saved, again)] + [cluster.create_step(placed)]
+    results += [apply_step(cluster.to_json(), 0, plan=it, first=True) for it in (placed, saved)]
+    assert [serious(it) for it in results] == [expected] * len(results)
     assert ("CHANGE_REJECTED" in [it.code for it in cluster.after(placed).notes]) == is_rejected
     assert any(topic.actions for topic in cluster.create_step(placed).topics) != is_rejected
-    return serious(placed)
+    return expected
 
 
 @pytest.mark.parametrize(
@@ -87,8 +99,9 @@ def test_a_creation_is_checked_on_the_volume_that_kafka_chooses(truth):
     cluster = loaded(truth)
     for size, expected in ((None, {"DISK_NEARLY_FULL": "warning"}), (24 * 20 * GB, {"DISK_FULL": "error"})):
         topics = [Topic("new", 24, 3, expected_bytes=size)]
-        assert agreed(cluster, cluster.place(topics, seed=1)) == expected
-        assert agreed(cluster, cluster.place(topics, seed=1, balance=True)) == {}
+        assert agreed(cluster, cluster.place(topics, seed=1, broker_ids=one_per_zone(truth, truth.new[0]))) == expected
+        for balance in (False, True):
+            assert agreed(cluster, cluster.place(topics, seed=1, balance=balance)) == {}
 
 
 def test_a_saved_plan_of_version_3_opens_whole(truth):
@@ -106,7 +119,10 @@ def test_a_saved_plan_of_version_3_opens_whole(truth):
 
 def test_a_change_stays_with_its_cluster_and_its_starting_state(truth):
     cluster, other = loaded(truth), loaded(truth, clusterId="other")
-    placed, saved = cluster.place(NEW), cluster.save_plan(cluster.drain(broker_ids=[1], topics=["t0"]))
+    placed, saved = (
+        cluster.place(NEW),
+        cluster.save_plan(cluster.drain(broker_ids=[1], topics=["t0"], new_brokers=truth.new)),
+    )
     for result in (other.validate(placed), other.create_step(placed), other.validate(other.save_plan(placed))):
         assert serious(result) == {"WRONG_CLUSTER": "error"}
     changed = loaded(truth.after({key: ids[:2] for key, ids in truth.replicas.items()})[0])
@@ -183,7 +199,8 @@ def test_a_snapshot_that_may_be_filtered_removes_nothing(truth):
     unmarked = json.dumps({"podstripeSnapshot": 1, "topics": views.topics(truth, ["t0"])})
     for later in (unmarked, filtered := parse(whole, topics=["t0"]), filtered.to_json()):
         assert len(load(whole, later).topics) == len(load(whole).topics)
-    assert "topics that the listing may omit" in [it.what for it in load(filtered).drain(broker_ids=[1]).not_checked]
+    drained = load(filtered).drain(broker_ids=[1], new_brokers=truth.new)
+    assert "topics that the listing may omit" in [it.what for it in drained.not_checked]
     assert 99 in [it.id for it in load([{"id": 99, "rack": "a"}], whole).brokers]
 
 
@@ -192,12 +209,17 @@ def test_a_stopped_or_failed_broker_is_noticed_whichever_input_shows_it(truth):
     for it in dirs["brokers"][0]["logDirs"]:
         it |= {"error": "KAFKA_STORAGE_ERROR", "partitions": []}
     failed, wide = loaded(truth, logDirs=dirs, disks=None), [Topic("new", 30, 3)]
-    assert agreed(failed, failed.place(wide)) == {"LOG_DIRECTORY_FAILED": "warning"}
+    placed = failed.place(wide)
+    assert agreed(failed, placed) == {} and ("UNUSABLE_BROKERS", (1,)) in [
+        (it.code, it.brokers) for it in placed.findings
+    ]
+    assert agreed(failed, failed.place(wide, broker_ids=one_per_zone(truth, 1))) == {"LOG_DIRECTORY_FAILED": "warning"}
     placed = load(healthy).place(wide)
     truth.nodes[1].is_up = False
+    unavailable = {"UNAVAILABLE_BROKER": "warning"}
     for later in (views.kcat(truth), views.describe(truth)):
-        for cluster in (load(healthy, current=later), load(healthy, later)):
-            assert serious(cluster.validate(placed)) == {"UNAVAILABLE_BROKER": "warning"}
+        assert serious(load(healthy, current=later).validate(placed)) == unavailable
+        assert serious(load(healthy, later).validate(placed)) == unavailable | {"INPUTS_CONFLICT": "warning"}
     assert not load(views.snapshot(truth), running).brokers[0].fenced
 
 
@@ -207,14 +229,14 @@ def test_the_disk_limit_of_a_placement_is_no_gate_for_its_creation(truth):
     cluster = loaded(truth)
     placed = cluster.place(NEW, max_disk_percent=50)
     assert serious(placed) == serious(cluster.validate(placed, max_disk_percent=50)) == {"DISK_FULL": "error"}
-    for plan in (placed, cluster.save_plan(placed)):
+    for plan in (placed, cluster.save_plan(placed, allow_errors=True)):
         assert serious(cluster.validate(plan)) == serious(apply_step(cluster.to_json(), 0, plan=plan, first=True)) == {}
     assert serious(cluster.create_step(placed)) == {}
 
 
 def test_harmless_changes_to_a_saved_plan_or_its_partitions_pass(truth):
     cluster = loaded(truth)
-    saved = json.loads(cluster.save_plan(cluster.drain(broker_ids=[1], topics=["t0"])))
+    saved = json.loads(cluster.save_plan(cluster.drain(broker_ids=[1], topics=["t0"], new_brokers=truth.new)))
     reordered = loaded(truth.after({key: ids[::-1] for key, ids in truth.replicas.items()})[0])
     assert {it.severity for it in reordered.validate(saved).findings if it.code == "PLAN_STALE"} == {"info"}
     assert cluster.validate(saved | {"comment": "CHG-1"}) == cluster.validate(saved)
@@ -266,7 +288,8 @@ def test_the_declared_parts_are_all_that_a_call_depends_on(truth):
 NODE = """
 const [text, topic] = JSON.parse(fs.readFileSync(0));
 const cluster = require("podstripe").load(text), placed = cluster.place([topic], { seed: 1 });
-console.log(JSON.stringify([placed, cluster.validate(cluster.savePlan(placed)), cluster.createStep(placed)]));
+const saved = cluster.savePlan(placed, { allowErrors: true });
+console.log(JSON.stringify([placed, cluster.validate(saved), cluster.createStep(placed)]));
 """
 
 
@@ -281,7 +304,7 @@ def test_the_command_python_and_node_agree(truth, tmp_path):
         )
     )
     for line in (
-        "place --topic _schemas --total-partitions 20 --expected-bytes 900TB --seed 1 --save p.json",
+        "place --topic _schemas --total-partitions 20 --expected-bytes 900TB --seed 1 --save p.json --allow-errors",
         "validate p.json",
         "validate p.json --topic _schemas",
     ):
@@ -290,8 +313,9 @@ def test_the_command_python_and_node_agree(truth, tmp_path):
         assert ended.returncode == 1, ended.stderr
         results.append(json.loads(ended.stdout))
     expected = {"PROTECTED_TOPIC": "error", "DISK_FULL": "error", "RACKS_INCOMPLETE": "warning"}
-    assert agreed(load(text), load(text).place([topic], seed=1)) == expected
-    assert [{it["code"]: it["severity"] for it in result["findings"]} for result in results] == [expected] * 6
+    assert agreed(load(text), load(text).place([topic], seed=1), of_placer=["UNEVEN_RACKS"]) == expected
+    by_route = [expected | {"UNEVEN_RACKS": "warning", "KEYS_MOVE": "info"}, expected, expected]
+    assert [{it["code"]: it["severity"] for it in result["findings"]} for result in results] == by_route * 2
 
 
 def test_a_topic_that_only_the_log_directories_show_is_not_new(truth):

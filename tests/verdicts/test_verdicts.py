@@ -41,22 +41,30 @@ def changes(cluster, truth):
     for name in ("t0", *(it for it in PROTECTED if (it, 0) in truth.replicas)):
         yield partial(cluster.add_partitions, name, partitions=4, balance=True, seed=1), {"creates": True}
     drained = truth.dice.choice(truth.replicas["t3", 0])
-    yield partial(cluster.drain, broker_ids=[drained], internal_topics=True), {"drains": drained}
+    yield partial(cluster.drain, broker_ids=[drained], internal_topics=True, new_brokers=truth.new), {"drains": drained}
     yield partial(cluster.fill, broker_ids=truth.new), {}
-    yield partial(cluster.change_replication_factor, truth.dice.choice([2, 4]), topics=["t0"]), {}
+    yield (
+        partial(cluster.change_replication_factor, truth.dice.choice([2, 4]), topics=["t0"], new_brokers=truth.new),
+        {},
+    )
     yield partial(cluster.generate, topics_to_move=["t0"], seed=1), {}
-    for planner in (cluster.rebalance, cluster.fix, cluster.balance_leaders, cluster.isolate):
+    for planner in (
+        cluster.rebalance,
+        partial(cluster.fix, new_brokers=truth.new),
+        cluster.balance_leaders,
+        cluster.isolate,
+    ):
         yield partial(planner), {}
 
 
 def routes(view, result, plan, creates):
     """Returns the other calls that judge the same change."""
     cluster, change = view.cluster, result if creates else plan
-    saved = cluster.save_plan(change)
+    saved = cluster.save_plan(change, allow_errors=True)
     found = {"validate": cluster.validate(change), "saved": cluster.validate(saved)}
     if view.name == "snapshot":
         if getattr(result, "goal", None):
-            found["goal"] = cluster.validate(cluster.save_plan(result))
+            found["goal"] = cluster.validate(cluster.save_plan(result, allow_errors=True))
         found["apply"] = podstripe.apply_step(cluster.to_json(), 0, plan=saved, first=True)
         if creates:
             found["create"] = cluster.create_step(result)
@@ -85,7 +93,7 @@ def judge(view, call, intent, seen):
         assert error.code != "INTERNAL", error
         return
     own, creates = json.loads(result.to_json()), "creates" in intent
-    plan = json.loads(result.to_reassignment_json()) if creates else own.get("plan") or own["proposed"]
+    plan = json.loads(result.to_reassignment_json(allow_errors=True)) if creates else own.get("plan") or own["proposed"]
     rows = rows_of(plan)
     if not creates and not rows.keys() <= view.truth.replicas.keys():
         yield "deleted", "own"
@@ -106,11 +114,14 @@ def judge(view, call, intent, seen):
                 yield harm, route
         if is_plain and serious(found) - (set() if creates else SIDE_EFFECTS):
             yield "needless", f"{route} {serious(found)}"
-        if rows and not agree(route, serious(found), serious(results["validate"]), creates):
+        if rows and not agree(route, serious(found), serious(results["validate"]), creates, call.keywords):
             yield "differs", f"{route} {serious(found)} {serious(results['validate'])}"
 
 
-def agree(route, found, expected, creates):
+def agree(route, found, expected, creates, options):
+    if creates and route == "own":
+        # Only the placer knows why the load is uneven, and that it needed all topics to balance it.
+        found = found - ({"UNEVEN_RACKS", *["PARTIAL_VIEW"] * options.get("balance", False)} - expected)
     if route == "apply" and "PLAN_STALE" in found:
         return "CREATION_REJECTED" in expected
     if creates or route == "saved":

@@ -136,8 +136,8 @@ def views(truth):
 
 
 def after_placing(view):
-    placed = view.cluster.place([podstripe.Topic("earlier", 5, 3)], balance=True, seed=1)
-    later, _ = view.truth.after(rows_of(json.loads(placed.to_reassignment_json())))
+    placed = view.cluster.place([podstripe.Topic("earlier", 5, 3)], balance=True, seed=1, require_racks=False)
+    later, _ = view.truth.after(rows_of(json.loads(placed.to_reassignment_json(allow_errors=True))))
     return replace(view, name=f"{view.name}, after", cluster=view.cluster.after(placed), truth=later)
 
 
