@@ -88,7 +88,7 @@ def _plan(
     **goal: Any,
 ) -> Result:
     """Calls a planner with the options of its goal. `moves` is whether replicas may move."""
-    from ..reports.reassign import is_withheld, outruns_kafkas_tool, write_plan_report
+    from ..reports.reassign import outruns_kafkas_tool, write_plan_report
     from ..reports.sections.findings import finding_lines
     from ..reports.sections.next_steps import kafka_recipe, recipe_lines
 
@@ -109,23 +109,26 @@ def _plan(
     server = options.cluster.source.bootstrap_server
     limit = goal.get("max_disk_percent")
     is_for_tool = run.format == "--reassignment-json" and not planned.counts["error"]
-    if is_empty:
-        remarks.append(planned.overview.headline + " (pass --partial to plan the rest)" * is_withheld(planned))
+    is_refused = is_empty and planned.counts["error"] > 0
+    failure = None
+    if is_refused and run.format not in (None, "--json"):
+        failure = planned.overview.headline
+    elif is_empty:
+        remarks.append(planned.overview.headline)
     elif is_for_tool and throttle and outruns_kafkas_tool(cluster.impact(planned.plan, throttle=throttle)):
         remarks.append("at this throttle, Kafka's tool would never finish; use a higher one, or apply or batches")
     elif is_for_tool and has_own_stderr():
         for_tool = (throttle or DEFAULT_THROTTLE) if moves else None
         recipe = kafka_recipe(str(run.output or "plan.json"), "rollback.json", for_tool, planned.notes, server)
         remarks += ["to get the rollback: run this again with --rollback-json > rollback.json", *recipe_lines(recipe)]
-    is_refused = is_empty and planned.counts["error"] > 0
     return Result(
         planned,
         lambda page: write_plan_report(page, cluster, planned, impact, throttle, run.saved_as, server, limit),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=remarks,
         # An empty plan would pass for "nothing to do".
-        text="" if is_refused and run.format not in (None, "--json") else None,
-        failure="there is no plan" if is_refused and run.format not in (None, "--json") else None,
+        text=None if failure is None else "",
+        failure=failure,
         keeps_output=is_refused or (is_empty and planned.remaining > 0),
         saved=with_arguments(cluster.save_plan, planned),
     )

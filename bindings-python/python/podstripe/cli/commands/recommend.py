@@ -68,7 +68,7 @@ def recommend(
 
     If no pod works or a pod would strain the other brokers, it advises a leader canary, which copies nothing.
     --canary-interval limits the search to one interval, and 0 ignores the current rule.
-    The warnings of the shown choice set the exit code only if you pass --fail-on.
+    The exit code follows the findings of the advice, whichever choice is shown.
     Internal and shared topics are always exempt. Use - as a FILE to read standard input.
 
     \b
@@ -78,7 +78,7 @@ def recommend(
       podstripe recommend --snapshot cluster.json --choice 2 --write
       podstripe recommend --bootstrap-server b:9092 --exclude 1,2,3 --write
     \b
-    Exit codes: 0 success, 1 no choice or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.recommend import write_recommendation
 

@@ -19,11 +19,12 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 from ... import Placement, PlacementError
 from ..._answer import unbuilt
 from ..errors import FOUND, exit_code, only_one_of, with_flags
-from ..io.files import check_standard_input
+from ..io.files import STANDARD_INPUT, check_standard_input
 from ..io.output import check_outputs, choose_colours, set_aside, written_to
 from ..io.settings import config_file
 from ..layout.page import BLANK, Page, Tone, open_page, say, write_bytes, write_piece
 from ..layout.progress import working
+from ..layout.remarks import warning_lines
 from .groups import Only, call, declaration, flag_of, options_of, typer_command
 from .options import OUTPUT, file, option
 from .run import Run
@@ -114,6 +115,8 @@ class Result:
     """Whether there is no plan, so that the result must not replace an existing output file."""
     saved: Callable[..., str] = str
     """Returns the file of --save. It takes `allow_errors`."""
+    unwritten: list[Path] = field(default_factory=list)
+    """The files of --save and --output that did not get the result."""
 
     @property
     def notes(self) -> Sequence[Finding]:
@@ -202,19 +205,26 @@ def _save(run: Run, result: Result, save: Path | None) -> None:
             write_bytes(text)
     elif save is not None:
         run.saved_as = None
-        result.failure = f"{save}: {result.failure or 'not written, because there is no plan'}"
+        result.unwritten.append(save)
 
 
 def _finish(run: Run, result: Result, options: OutputOptions) -> bool:
     """Writes the result, and returns whether the command has done its job."""
     output = options.output
     if result.keeps_output and output is not None and (os.path.isfile(output) or result.failure):
-        result.failure, output = f"{output} was not changed: {result.failure or 'there is no plan'}", None
+        output = None
+    written = None
     with noting_refusal(result), written_to(output, is_rollback=run.name == "rollback" or options.as_rollback):
         _show(run, result, options.all_rows)
+        written = output
+    if options.output is not None and options.output not in (written, STANDARD_INPUT):
+        result.unwritten.append(options.output)
+    for path in result.unwritten:
+        reason = ", because there is no plan" if result.failure is None else ""
+        say(f"{path} was not {'changed' if os.path.isfile(path) else 'written'}{reason}")
     if result.failure is not None:
         say(result.failure)
-    return result.failure is None
+    return result.failure is None and not result.unwritten
 
 
 def _show(run: Run, result: Result, all_rows: bool) -> None:
@@ -231,11 +241,14 @@ def _show(run: Run, result: Result, all_rows: bool) -> None:
             for line in lines:
                 page.paragraph(line, Tone.QUIET)
         return
-    remarks = () if run.format == "--json" else result.remarks
+    remarks, shown = result.remarks, result.causes if result.remarks else ()
+    if run.format == "--json":
+        shown = getattr(result.answer, "warnings", ())
+        remarks = warning_lines(shown, is_brief=True)
     try:
         _write_format(run, result)
     finally:
-        for line in (*remarks, *note_lines(result.answer, notes, result.causes if remarks else ())):
+        for line in (*remarks, *note_lines(result.answer, notes, shown)):
             say(line)
 
 

@@ -57,7 +57,8 @@ def write_placement(
     if any(topic.partition_bytes for topic in topics):
         write_not_checked(page, placement.not_checked)
     write_commands(page, commands)
-    if any(it.severity == "error" for it in placement.warnings):
+    # Only --ignore-unknown-pod lets RULE_IGNORED get here, and the saved placement is then acceptable.
+    if any(it.severity == "error" and it.code != "RULE_IGNORED" for it in placement.warnings):
         end = next_step(page, "resolve the errors and place again; apply would reject this placement")
     elif any(note.code == "TOPIC_EXISTS" for note in placement.notes):
         end = next_step(page, "choose a name that is not taken, or add partitions with --total-partitions")

@@ -89,13 +89,15 @@ def write_finding_rows(page: Page, findings: Sequence[Finding], causes: Mapping[
 
 
 def finding_lines(result: Generated | Reassigned) -> list[str]:
-    """Return the findings as lines for standard error. Those that repeat per partition or topic share one line."""
+    """Return the findings as lines for standard error. Those that repeat per partition or topic share one line.
+
+    That a topic has no canary partition is left out, because most topics are shorter than the canary interval."""
     repeated = {cause.code: cause for cause in result.causes if max(cause.partitions, cause.topics) > 1}
     advice = {cause.code: cause.advice for cause in result.causes}
     rows: list[tuple[Finding | Cause, str | None]] = [
         (finding, advice.get(finding.cause) if finding.cause else None)
         for finding in result.findings
-        if finding.cause not in repeated
+        if finding.cause not in repeated and finding.code != "NO_ISOLATED_PARTITION"
     ]
     rows += [(cause, cause.advice) for cause in repeated.values()]
     return [f"{row.severity} {row.code}: {_advised(row.message, fix)}" for row, fix in rows]
