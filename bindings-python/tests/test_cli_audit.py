@@ -59,7 +59,10 @@ class TestAudit:
     def test_what_is_wrong(self) -> None:
         ended = podstripe(*AILING)
         assert (ended.code, ended.err) == (1, "")
-        assert ended.out.startswith("findings: 2 problems that cause 6 errors and 3 warnings\n")
+        assert ended.out.startswith(
+            "findings: 2 problems that cause 6 errors and 3 warnings "
+            "(worst: brokers 5, 4, 3 are fenced: 3 partitions are offline and 2...)\n"
+        )
         assert "\nx availability    3 of 5 partitions are offline and 2 more under-replicated\n" in ended.out
         assert "\n  x error    OFFLINE_PARTITION          orders-0: " in ended.out
         assert "\n  a          3         3        0  fenced\n" in ended.out
@@ -94,7 +97,10 @@ class TestPreflight:
     def test_the_report(self) -> None:
         ended = podstripe(*self.JOB)
         assert (ended.code, ended.err) == (1, "")
-        assert ended.out.startswith("findings: 1 problem that causes 2 warnings\n")
+        assert ended.out.startswith(
+            "findings: 1 problem that causes 2 warnings "
+            "(the non-canary part of the cluster has 3 brokers, RF 3: if one of them...)\n"
+        )
         assert "\n  canary        3  50       3         3      1  has a rule\n" in ended.out
         assert "\n       3  canary         3         3      1      0  + fits\n" in ended.out
         assert "  canary  all fenced         x fails     " in ended.out

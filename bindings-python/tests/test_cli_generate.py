@@ -34,7 +34,7 @@ def test_the_options_are_the_library_s() -> None:
         *("--algorithm", "classic", "--disable-rack-aware", "--log-dirs", LOG_DIRS),
         stdin=topics,
     )
-    assert ended.code == 0
+    assert ended.code == 1 and "warning REPLICATION_FACTOR_CHANGE: " in ended.err
     assert ended.out == generated_text(
         topics_to_move=["orders"],
         broker_ids=[0, 1, 2, 4],
@@ -69,9 +69,10 @@ def test_a_drawn_seed_is_told(machine: tuple[str, ...]) -> None:
 
 def test_warnings_go_to_standard_error() -> None:
     ended = podstripe(*SEEDED, "--replication-factor", 2)
-    of_validate, own = ended.err.splitlines()
+    own, of_validate = ended.err.splitlines()
     assert of_validate.startswith("podstripe: warning MIN_ISR_NEEDS_ALL_REPLICAS: ")
-    assert own.startswith("podstripe: warning REPLICATION_FACTOR_CHANGE: orders, pay-ments.v1: ")
+    assert own.startswith("podstripe: warning REPLICATION_FACTOR_CHANGE: 10 partitions change replication factor; ")
+    assert ended.code == 1
 
 
 @pytest.mark.parametrize("topics", ["orders", "pay-ments.v1"])
@@ -91,7 +92,7 @@ def test_canary_partitions_stay_in_their_pod(tmp_path: Path) -> None:
     plan = podstripe("generate", *cluster, "--seed", 1, "--reassignment-json")
     checked = podstripe("validate", "-", *cluster, stdin=plan.out).out
     assert "ISOLATION_BROKEN" not in checked
-    assert checked.startswith("findings: 1 warning\n")
+    assert checked.startswith("findings: 1 warning (broker 30 has no pod, so it belongs to every pod)\n")
     assert "PODLESS_BROKER" in checked and "POD_DEPENDENCY" in checked
     without = podstripe("generate", *cluster[:-4], "--seed", 1, "--reassignment-json")
     assert "PODS_WITHOUT_RULE" in without.err
@@ -111,9 +112,9 @@ class TestOnATerminal:
     @pytest.mark.parametrize("columns", [80, 120])
     def test_no_row_is_wider_than_it_with_pods_racks_and_unknown_brokers(self, columns: int) -> None:
         cluster = ("--brokers", FLEET, "--pods", FLEET_PODS, "--current", DESCRIBE, *CANARY, "--seed", 1)
-        rows = plain(on_terminal("generate", *cluster, columns=columns)).splitlines()
+        rows = plain(on_terminal("generate", *cluster, columns=columns, code=1)).splitlines()
         assert max(map(len, rows)) <= columns
-        rows = plain(on_terminal("generate", *cluster, "--all", columns=columns)).splitlines()
+        rows = plain(on_terminal("generate", *cluster, "--all", columns=columns, code=1)).splitlines()
         assert any(row.split()[:2] == ["-", "0"] and row.endswith("  not registered") for row in rows if row)
 
     def test_text_is_the_tool_s_there_too(self) -> None:

@@ -52,7 +52,7 @@ def test_a_plan_that_is_too_large_for_apply_still_has_a_report(monkeypatch, capf
     cluster = saved(placed_by_kafka((2, 2, 2), use=0.2))
     planned = cluster.drain([1])
     oversized = cluster.save_plan(planned).replace(",", "," + " " * 2**26, 1)
-    monkeypatch.setattr(type(cluster), "save_plan", lambda *_: oversized)
+    monkeypatch.setattr(type(cluster), "save_plan", lambda *_, **__: oversized)
     write_plan_report(open_page(False), cluster, planned, cluster.impact(planned), None, None, None, None)
     assert capfd.readouterr().out.endswith("too large for apply, so plan fewer topics at a time\n")
 

@@ -44,10 +44,12 @@ def test_every_report_fits_35_lines(size, is_down):
     stock.racks |= dict(zip(new, "abc", strict=True))
     saved(with_use(stock, 0.3))
     Path("pods.json").write_text(json.dumps({"canary": list(new), "stable": list(range(1, new[0]))}))
+    added = ("--new-brokers", ",".join(map(str, new)))
     jobs = [
         ("audit",),
         ("audit", *RULE),
-        ("drain", "--broker-list", 1, "--save", "plan.json"),
+        ("drain", "--broker-list", 1),
+        ("drain", "--broker-list", 1, *added, "--save", "plan.json", "--allow-errors"),
         ("validate", "plan.json"),
         ("impact", "plan.json", "--throttle", "50MB", *RULE),
         ("blast-radius", *RULE),
@@ -57,13 +59,13 @@ def test_every_report_fits_35_lines(size, is_down):
         ("rollout", *RULE),
         ("preflight",),
         ("preflight", *RULE),
-        ("drain", "--rack", "a", *RULE),
+        ("drain", "--rack", "a", *added, *RULE),
         ("fill", "--broker-list", ",".join(map(str, new))),
         ("isolate", *RULE, "--throttle", "50MB"),
         ("rebalance",),
-        ("fix",),
+        ("fix", *added),
         ("balance-leaders",),
-        ("change-replication-factor", "--replication-factor", 4),
+        ("change-replication-factor", "--replication-factor", 4, *added),
         ("generate", "--seed", 2),
         ("place", *TOPIC, *RULE),
         ("place", *TOPIC, "--topic", "other", "--balance"),

@@ -78,7 +78,7 @@ def test_the_main_job() -> None:
 
 def test_a_fleet_from_a_table_and_a_pod_map() -> None:
     ended = podstripe(*FLEET_JOB)
-    assert (ended.code, ended.err) == (0, "")
+    assert (ended.code, ended.err) == (1, "")
     assert "  cluster    30 brokers, 1 fenced; 3 racks; 3 pods\n" in ended.out
     assert "  partition    leader              followers\n" in ended.out
     assert "  pod     rack      broker  new replicas  new leaders\n" in ended.out
@@ -138,7 +138,7 @@ def test_added_partitions_have_no_replica_assignment() -> None:
 @pytest.mark.parametrize("machine", ["--json", "--reassignment-json"])
 def test_remarks_go_to_standard_error_beside_a_machine_format(machine: str) -> None:
     ended = podstripe(*FLEET_JOB, machine)
-    assert ended.code == 0
+    assert ended.code == 1
     json.loads(ended.out)
     assert lines_with(ended.err, "podstripe: warning PODLESS_BROKERS: ")
     assert all(line.startswith("podstripe: ") for line in ended.err.splitlines())
@@ -175,12 +175,13 @@ def test_an_interval_alone_uses_the_core_s_pod() -> None:
     assert 'no broker declares pod "canary-broker"' in ended.err and 'did you mean "canary"?' in ended.err
     accepted = podstripe(*KIP_TOPIC, "--partitions", 20, "--canary-interval", 10, "--ignore-unknown-pod")
     assert accepted.code == 0
-    assert lines_with(accepted.out, "warning RULE_IGNORED: a rule is ignored: ")
+    assert lines_with(accepted.out, "error RULE_IGNORED: a rule is ignored: ")
+    assert "podstripe apply plan.json" in accepted.out and "would reject" not in accepted.out
 
 
 def test_no_canary_option_no_rule() -> None:
     ended = podstripe(*KIP_TOPIC, "--partitions", 20)
-    assert ended.code == 0
+    assert ended.code == 1
     assert "*" not in ended.out and ended.out.count("warning") == ended.out.count("warning PODS_WITHOUT_RULE") == 1
 
 
@@ -237,7 +238,7 @@ class TestUnknownRacks:
         ended = podstripe(*self.JOB)
         assert (ended.code, ended.out) == (2, "")
         assert ended.err.startswith("podstripe: brokers: this input has no rack information")
-        assert ended.err.endswith("(pass --racks FILE, or --disable-rack-aware to place without racks)\n")
+        assert ended.err.endswith("(pass --racks FILE, or --disable-rack-aware to go without racks)\n")
 
     def test_also_beside_a_machine_format(self) -> None:
         assert podstripe(*self.JOB, "--json").code == 2

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 from typing import Any
 
@@ -107,10 +106,20 @@ class TestAGoalThatCannotBeReached:
         assert "x error    TOO_FEW_BROKERS" in ended.out and "podstripe apply" not in ended.out
         assert ended.out.endswith("next: remove the obstacle, or pass --partial to plan the rest\n")
 
-    def test_says_so_beside_the_empty_plan(self) -> None:
+    def test_prints_no_empty_plan(self) -> None:
         ended = podstripe(*FOUR, "--reassignment-json")
-        assert (ended.code, json.loads(ended.out)["partitions"]) == (1, [])
-        assert "podstripe: error TOO_FEW_BROKERS: " in ended.err and "podstripe: no plan: 1 partition " in ended.err
+        assert (ended.code, ended.out) == (1, "")
+        assert "podstripe: error TOO_FEW_BROKERS: " in ended.err and ended.err.count("podstripe: no plan") == 1
+        assert ended.err.count("pass --partial") == 1
+        assert ended.err.splitlines()[-1].startswith("podstripe: no plan: 1 partition ")
+        assert podstripe(*FOUR, "--reassignment-json", "--allow-errors", "--fail-on", "never") == ended
+
+    def test_names_the_output_file_that_it_leaves_alone(self, tmp_path: Path) -> None:
+        file = tmp_path / "plan.json"
+        job = (*FOUR, "--reassignment-json", "--output", file)
+        assert f"podstripe: {file} was not written\n" in podstripe(*job).err and not file.exists()
+        file.write_text("earlier")
+        assert f"podstripe: {file} was not changed\n" in podstripe(*job).err and file.read_text() == "earlier"
 
     def test_can_be_planned_in_part(self) -> None:
         ended = podstripe(*FOUR, "--partial")

@@ -48,11 +48,13 @@ def test_the_written_files_make_isolate_plan_the_choice(cluster):
     )
 
 
-def test_warnings_set_the_exit_code_only_on_request():
+def test_a_trade_off_is_an_info_and_does_not_set_the_exit_code():
     forced = ("recommend", *SOURCE, "--pod-size", 3)
     code, out, _ = podstripe(*forced)
     assert code == 0 and "NO_SPARE_BROKER" in out
-    assert [podstripe(*forced, "--fail-on", level)[0] for level in ("warning", "error")] == [1, 0]
+    assert [podstripe(*forced, "--fail-on", level)[0] for level in ("warning", "error")] == [0, 0]
+    findings = json.loads(podstripe(*forced, "--json")[1])["findings"]
+    assert {it["severity"] for it in findings if it["code"] == "NO_SPARE_BROKER"} == {"info"}
 
 
 def test_the_written_properties_read_back_as_the_choice(cluster):

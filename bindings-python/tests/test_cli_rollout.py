@@ -13,9 +13,11 @@ import podstripe as library
 
 
 def listing(isr: list[int]) -> str:
-    """One partition on brokers 1, 2 and 3."""
+    """One partition on brokers 1, 2 and 3, and the internal topic of a complete listing on the others."""
     partition = {"partition": 0, "replicas": [1, 2, 3], "leader": isr[0], "isr": isr}
-    return json.dumps({"topics": [{"name": "t", "partitions": [partition]}]})
+    offsets = {"partition": 0, "replicas": [4, 5, 6], "leader": 4, "isr": [4, 5, 6]}
+    topics = [{"name": "t", "partitions": [partition]}, {"name": "__consumer_offsets", "partitions": [offsets]}]
+    return json.dumps({"topics": topics})
 
 
 @pytest.fixture(scope="module")

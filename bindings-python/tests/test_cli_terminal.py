@@ -19,6 +19,7 @@ FLEET_JOB = (
     *("place", "--brokers", FLEET, "--pods", FLEET_PODS, "--topic", "orders", "--replication-factor", 3),
     *(*CANARY, "--seed", 42),
 )
+"""It exits with 1, because broker 30 has no pod."""
 ESCAPE = re.compile(r"\x1b\[[0-9;]*m")
 PROGRESS = re.compile(r"(\rpodstripe: [^\r\n]* \(\d+ s\) *)+\r +\r")
 """The line that a slow run shows and then erases. Whether it appears depends on the machine's load."""
@@ -68,7 +69,7 @@ def test_colours_and_shapes() -> None:
 
 
 def test_a_person_sees_pods_and_racks_where_they_change() -> None:
-    shown = plain(on_terminal(*FLEET_JOB, "--partitions", 24, "--all"))
+    shown = plain(on_terminal(*FLEET_JOB, "--partitions", 24, "--all", code=1))
     load = shown[shown.index("new replicas") :]
     assert load.count("use1-az1  ") == 3
     assert load.count("  canary  use1") == 1
@@ -92,7 +93,7 @@ def test_a_terminal_that_has_only_ascii() -> None:
 @pytest.mark.parametrize("factor", [1, 5])
 def test_tables_stay_within_the_width(columns: int, factor: int) -> None:
     job = overriding(*FLEET_JOB, "--partitions", 24, "--replication-factor", factor)
-    shown = plain(on_terminal(*job, "--all", columns=columns))
+    shown = plain(on_terminal(*job, "--all", columns=columns, code=1))
     tables = [line for line in shown.splitlines() if line.startswith("  ") and "use1-" in line]
     # The load of a broker needs 61 columns here.
     assert max(map(len, tables)) <= max(columns, 61)
@@ -100,7 +101,7 @@ def test_tables_stay_within_the_width(columns: int, factor: int) -> None:
 
 
 def test_warnings_are_wrapped_and_in_their_colour() -> None:
-    shown = on_terminal(*FLEET_JOB, "--partitions", 24)
+    shown = on_terminal(*FLEET_JOB, "--partitions", 24, code=1)
     warnings = shown[shown.index("warning PODLESS") - 5 :]
     assert warnings.startswith("\x1b[33m")
     assert max(map(len, plain(warnings).splitlines())) <= 80
@@ -110,7 +111,7 @@ class TestLongTopics:
     JOB = (*FLEET_JOB, "--partitions", 5000)
 
     def test_show_head_canary_partitions_and_tail(self) -> None:
-        shown = plain(on_terminal(*self.JOB))
+        shown = plain(on_terminal(*self.JOB, code=1))
         ids = [int(id) for id in re.findall(r"^ +(\d+) [ ◆] ", shown[: shown.index(" hidden")], re.MULTILINE)]
         assert ids == [0, 1, 9, 4999]
         assert shown.count("          ⋮\n") == 2
@@ -118,7 +119,7 @@ class TestLongTopics:
         assert "isolation  500 of 5000 partitions (10%) of orders are confined to pod canary" in shown
 
     def test_are_shown_whole_if_asked_for(self) -> None:
-        shown = plain(on_terminal(*self.JOB, "--all"))
+        shown = plain(on_terminal(*self.JOB, "--all", code=1))
         assert len(re.findall(r"^ +\d+ [ ◆]  ", shown[: shown.index("new replicas")], re.MULTILINE)) == 5000
         assert "hidden" not in shown
 

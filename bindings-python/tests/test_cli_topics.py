@@ -34,9 +34,12 @@ def test_a_folder_of_files_is_planned_with_defaults(place, folder, tmp_path):
     options = ("--topics-file", folder, "--partitions", 2, "--replication-factor", 3)
     ended = place(*options, "--balance", "--save", tmp_path / "plan.json")
     assert ended.code == 0 and "topics: 1 to create, 1 to grow\n" in ended.out
-    assert "warning KEYS_MOVE" in ended.out and "on the least loaded brokers" in ended.out
+    assert "info KEYS_MOVE" in ended.out and "on the least loaded brokers" in ended.out
     assert json.loads((tmp_path / "plan.json").read_text())["topicConfigs"] == {"new": {"retention.ms": "5"}}
-    assert "cannot hold the topics' configs" in place(*options, "--reassignment-json").err
+    refused = place(*options, "--reassignment-json")
+    assert (refused.code, refused.out) == (1, "") and "configs" in refused.err and "--allow-errors" in refused.err
+    allowed = place(*options, "--reassignment-json", "--allow-errors")
+    assert (allowed.code, len(json.loads(allowed.out)["partitions"])) == (0, 4)
     assert "the files change 2" in place(*options, "--replica-assignment").err
 
 
@@ -63,7 +66,7 @@ def test_an_ignored_file_is_not_read_and_may_be_part_of_a_kustomization(folder):
     (folder / "dump.json").write_bytes(b"\xff\x00")
     (folder / "kustomization.yaml").write_text("resources: [orders.yaml, team/new.json, dump.json]\n")
     topics = topics_in(folder, ignore="dump.json")
-    placed = load("1,2,3").place(topics, default_partitions=1, default_replication_factor=1)
+    placed = load("1,2,3").place(topics, default_partitions=1, default_replication_factor=1, rack_aware=False)
     assert list(placed.topics) == ["orders", "new"]
 
 
@@ -115,11 +118,12 @@ def test_nothing_in_a_folder_is_left_out_without_a_word(place, folder, tmp_path)
     ],
     ids=["equal", "growth", "factor", "config", "unknown config"],
 )
-def test_a_difference_fails_only_with_the_option(topic, failing, place):
+def test_a_difference_is_a_warning_but_a_growth_fails_only_with_the_option(topic, failing, place):
     def code(*options):
         return place("--topics-file", "-", *options, stdin=f"- {{name: orders, {topic}}}".encode()).code
 
-    assert (code(), [it for it in ("never", "error", "difference", "warning") if code("--fail-on", it)]) == (0, failing)
+    assert [it for it in ("never", "error", "difference", "warning") if code("--fail-on", it)] == failing
+    assert code() == int("warning" in failing)
 
 
 def test_a_missing_topic_is_a_difference_unless_its_plan_is_saved(place, tmp_path):

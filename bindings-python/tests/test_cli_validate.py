@@ -19,7 +19,7 @@ def plan(*replicas: list[int]) -> str:
 
 
 BAD_PLAN_SHOWN = """\
-findings: 2 errors
+findings: 2 errors (worst: t-0: broker 1 appears more than once in the replica list)
 
   severity  cause
   x error   broker 99 is not registered: 1 partition is in a reassignment that cannot finish; start the broker, or \
@@ -61,7 +61,9 @@ def test_infos_alone_are_fine() -> None:
 def test_warnings_are_findings() -> None:
     ended = podstripe("validate", KAFKA / "execute.txt", "--current", DESCRIBE)
     assert ended.code == 1
-    assert ended.out.startswith("findings: 2 warnings\n")
+    assert ended.out.startswith(
+        "findings: 2 warnings (worst: the plan names log directories, but the current directory of 30...)\n"
+    )
     rows = ended.out.splitlines()
     # The worst first.
     worst = rows.index(next(row for row in rows if row.startswith("  severity   code")))

@@ -33,7 +33,9 @@ def test_the_summary_of_a_cut_listing_names_the_gap():
     plan = cluster.drain(1)
     for result in (cluster.audit(), plan, cluster.validate(plan), cluster.impact(plan), cluster.rollout()):
         assert "t (2 of 10)" in str(result) and "t (2 of 10)" in result._repr_html_()
-    assert "needs attention: the input" in cluster.audit().overview.headline
+    assert cluster.audit().overview.headline == (
+        "findings: 1 warning (not all partitions are shown, the listing may be filtered: t (2 of 10))"
+    )
 
 
 def test_a_new_replication_factor_for_a_cut_topic_is_not_fine():
@@ -86,11 +88,11 @@ def test_the_extra_replicas_of_an_unlisted_reassignment_are_not_kept_silently():
     unknown = {"unknown": [{"what": "reassignments", "why": "denied"}]}
     blind = load(moving() | unknown)
     grown = blind.add_partitions("t", 2)
-    for result in (blind.drain(1), grown):
+    for result in (blind.drain(1, new_brokers=[3, 4]), grown):
         assert "extra replicas from a reassignment" in warnings(result)["PARTIAL_VIEW"]
     assert "PARTIAL_VIEW" not in warnings(load(moving(isr=[1, 2]) | unknown).add_partitions("t", 2))
     listed = load(brokers=BROKERS, current=moving()["topics"])
-    for result in (listed.drain(1), listed.add_partitions("t", 2)):
+    for result in (listed.drain(1, new_brokers=[3, 4]), listed.add_partitions("t", 2)):
         assert "not checked: reassignments in progress" in str(result)
     seeing = load(moving(adding=[2], removing=[1]))
     assert "CREATION_REJECTED" in warnings(seeing.validate(grown, for_apply=True))
@@ -213,11 +215,13 @@ def test_a_recommendation_during_an_outage_names_the_stopped_broker():
     assert "broker 2 is down" in str(cluster.take_down(2).recommend())
 
 
-def test_a_stopped_broker_does_not_change_the_exit_code_of_recommend(tmp_path):
+def test_a_stopped_broker_is_a_warning_of_recommend(tmp_path):
     racks = "abc" * 4
     (tmp_path / "down.json").write_text(cluster_of(racks, stock(racks, [20] * 12)).take_down(2).to_json())
-    ended = podstripe("recommend", "--snapshot", str(tmp_path / "down.json"))
-    assert ended.code == 0 and "broker 2 is down" in ended.out
+    job = ("recommend", "--snapshot", tmp_path / "down.json")
+    ended = podstripe(*job)
+    assert ended.code == 1 and "broker 2 is down" in ended.out
+    assert [podstripe(*job, *more).code for more in (("--fail-on", "error"), ("--ignore", "OFFLINE_BROKER"))] == [0, 0]
 
 
 @pytest.mark.parametrize(

@@ -189,7 +189,7 @@ def test_the_command_that_recommend_prints_gives_the_same_canary(tmp_path, monke
     ran = podstripe("recommend", *options)
     command = shlex.split(ran.out[ran.out.index("podstripe deploy") :].replace("\\\n", ""))
     chosen = command[command.index("HOST:PORT") + 1 : command.index("--exec")]
-    assert (ran.code, chosen[:2]) == (1, ["--leader-canary-broker", "3"])
+    assert (ran.code, chosen[:2]) == (0, ["--leader-canary-broker", "3"])
     order = podstripe("rollout", "--snapshot", "cluster.json", *chosen, "--json")
     expected = json.loads(podstripe("recommend", *options, "--json").out)["leaderCanary"]
     assert (order.code, json.loads(order.out)["leaderCanary"], expected["led"]["part"]) == (0, expected, 3)

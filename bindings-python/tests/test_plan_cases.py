@@ -167,7 +167,7 @@ def test_every_call_that_makes_or_costs_a_plan_warns_as_validate_does():
 
 @pytest.mark.parametrize("factor", [1, 2])
 def test_a_factor_at_or_below_min_isr_fails(factor):
-    ran = command(10, f"change-replication-factor --replication-factor {factor} --reassignment-json")
+    ran = command(10, f"change-replication-factor --topic orders --replication-factor {factor} --reassignment-json")
     assert ran.returncode == 1 and "MIN_ISR_NEEDS_ALL_REPLICAS" in ran.stderr
 
 
@@ -201,12 +201,17 @@ def test_the_most_endangered_partition_comes_first():
 
 
 @pytest.mark.parametrize(
-    ("number", "words", "name"),
-    [(9, "drain --broker-list 1 --max-bytes 100GB", "big-0"), (8, "fix --max-moves 1", "payments-0")],
+    ("number", "words", "name", "severity"),
+    [
+        (9, "drain --broker-list 1 --max-bytes 100GB", "big-0", "error"),
+        (8, "fix --max-moves 1", "payments-0", "warning"),
+    ],
 )
-def test_a_partition_larger_than_the_limit_is_named(number, words, name):
+def test_a_partition_larger_than_the_limit_is_named(number, words, name, severity):
     ran = command(number, f"{words} --reassignment-json")
-    assert ran.returncode == 1 and f"warning LIMIT_TOO_LOW: skipped: {name}" in ran.stderr
+    assert ran.returncode == 1 and f"{severity} LIMIT_TOO_LOW: skipped: {name}" in ran.stderr
+    # It is an error if nothing else can move.
+    assert (ran.stdout == "") == (severity == "error")
 
 
 def test_three_of_four_replicas_in_one_of_two_racks():

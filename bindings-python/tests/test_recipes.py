@@ -221,7 +221,7 @@ def test_apply_is_said_to_reject_a_lower_factor_only_on_evidence(configs, is_rej
         f"Topic: t PartitionCount: 1 Configs: {configs}\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3"
     )
     cluster = load(listing, INVENTORY)
-    checked = cluster.validate(cluster.change_replication_factor(2), for_apply=True)
+    checked = cluster.validate(cluster.change_replication_factor(2, topics=["t"]), for_apply=True)
     assert ("MOVE_UNSAFE" in [it.code for it in checked.findings]) == is_rejected
 
 
@@ -292,11 +292,14 @@ def test_recommend_does_not_count_the_rule_topic(topics):
 
 def test_a_plan_for_some_topics_does_not_take_the_rule_topic_for_one_of_kafkas():
     cluster = load(snapshot_of(brokers_in("abcabc"), RULE_TOPIC | {"t": [([1, 2, 3], GB)]}))
-    assert [it.topic for it in cluster.drain([2], exclude_topics=["t"]).moves] == ["__podstripe_rule"]
+    assert [it.topic for it in cluster.drain([2], exclude_topics=["t"], new_brokers=[5, 6]).moves] == [
+        "__podstripe_rule"
+    ]
 
 
 @pytest.mark.parametrize(("drained", "is_reported"), [(1, True), (3, False)])
 def test_a_plan_says_that_a_cordon_adds_moves(drained, is_reported):
-    planned = load(snapshot_of(brokers_in("abcabc", cordoned=[3]), {"t": [([1, 2, 3], GB)]})).drain([drained])
+    cluster = load(snapshot_of(brokers_in("abcabc", cordoned=[3]), {"t": [([1, 2, 3], GB)]}))
+    planned = cluster.drain([drained], new_brokers=[4, 5, 6])
     assert 3 in planned.moves[0].removed
     assert [it.brokers for it in planned.findings if it.code == "CORDON_ADDS_MOVES"] == ([(3,)] if is_reported else [])

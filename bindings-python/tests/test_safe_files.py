@@ -128,7 +128,8 @@ def test_running_out_of_memory_is_not_reported_as_a_bug():
 
 
 def test_a_large_plan_is_written_in_pieces():
-    placement = place([{"id": 1}], [{"name": name, "partitions": 5000, "replication_factor": 1} for name in "ba"])
+    topics = [{"name": name, "partitions": 5000, "replication_factor": 1} for name in "ba"]
+    placement = place([{"id": 1}], topics, rack_aware=False)
     pieces = []
     placement.write_reassignment_json(pieces.append)
     assert "".join(pieces) == placement.to_reassignment_json() and max(map(len, pieces)) < 70_000
