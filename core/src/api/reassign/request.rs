@@ -30,9 +30,10 @@ adapter! {
     /// };
     ///
     /// let row = |partition, replicas| PartitionState { partition, replicas, ..PartitionState::default() };
-    /// let partitions = vec![row(0, vec![1, 2]), row(1, vec![2, 3])];
+    /// let partitions = vec![row(0, vec![1, 2]), row(1, vec![2, 3]), row(2, vec![1, 4])];
     /// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions, ..TopicState::default() }] };
-    /// let cluster = RuledCluster::new(Cluster::new((1..=4).map(Broker::new).collect())?);
+    /// let broker = |(id, rack)| Broker::new(id).with_rack(rack);
+    /// let cluster = RuledCluster::new(Cluster::new([(1, "a"), (2, "b"), (3, "c"), (4, "c")].map(broker).into())?);
     /// let planned = reassign(&ReassignRequest::new(cluster, current, Goal::Drain(vec![3])))?;
     /// assert_eq!(planned.plan.entries[0].replicas, [2, 4]);
     /// assert_eq!(planned.summary.replicas_added, 1);
