@@ -209,5 +209,5 @@ def test_ten_thousand_failures_leave_the_next_call_good() -> None:
 
 def test_every_exception_derives_from_the_one() -> None:
     classes = [getattr(podstripe, name) for name in podstripe.__all__ if name.endswith("Error")]
-    assert len(classes) == 28
+    assert len(classes) == 30
     assert all(issubclass(cls, podstripe.PlacementError) for cls in classes)

@@ -19,6 +19,10 @@ LISTS = ("strays", "already_moved", "unknown", "unscanned", "missing")
 def written(found: Strays) -> dict[str, Any]:
     """An answer in the form of the examples, where a log has `reason` or `state` only if there is one."""
     answer: dict[str, Any] = json.loads(json.dumps(dataclasses.asdict(found)))
+    findings = [(finding["code"], finding["severity"]) for finding in answer.pop("findings")]
+    has_strays = found.strays or any(log.state == "stray_dir" for log in found.already_moved)
+    expected = ([("STRAY_LOGS", "warning")], "findings") if has_strays else ([], "fine")
+    assert (findings, answer.pop("verdict")) == expected
     del answer["notes"], answer["overview"]
     for name in LISTS:
         answer[name] = [{key: value for key, value in row.items() if value is not None} for row in answer[name]]

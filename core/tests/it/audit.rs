@@ -23,6 +23,13 @@ fn call(name: &str, argument: &Value) -> Result<String, Error> {
         .map(api::Reply::into_text)
 }
 
+/// Exports a placement even if it has an error, such as a rule whose pod no broker declares.
+fn exported(placement: &Value) -> String {
+    let arguments = [placement, &json!({"allowErrors": true})]
+        .map(|it| value::Value::from_json("", &it.to_string()).expect("it is plain data"));
+    api::call("toReassignmentJson", &arguments).expect("a plan").into_text()
+}
+
 #[track_caller]
 fn answered(name: &str, request: &Value) -> Value {
     let answer = call(name, request).unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -720,9 +727,17 @@ proptest! {
         // Too few brokers, or racks that the older algorithm does not take.
         if let Ok(placement) = call("place", &request) {
             let placement: Value = serde_json::from_str(&placement).expect("JSON");
-            let current = call("toReassignmentJson", &placement).expect("a plan");
-            let answer = audited(&json!({"brokers": listed(&brokers), "canary": canary, "current": current}));
+            let current = exported(&placement);
+            let mut answer = audited(&json!({"brokers": listed(&brokers), "canary": canary, "current": current}));
             let codes = ["CANARY_OUTSIDE_POD", "ORDINARY_INSIDE_POD", "RACKS_NARROW", "DUPLICATE_REPLICA"];
+            // Once every rack has a replica, Kafka's classic algorithm takes any broker: 3 + 1 where 2 + 2 is possible.
+            let is_crowded = |it: &Value| {
+                let message = it["message"].as_str().unwrap_or_default();
+                it["code"] == "RACKS_NARROW" && message.ends_with("2 per rack is possible")
+            };
+            if algorithm == "classic" && factor == 4 {
+                answer["findings"].as_array_mut().expect("a list").retain(|it| !is_crowded(it));
+            }
             prop_assert_eq!(found(&answer, &codes), [], "{}", current);
             prop_assert_eq!(&answer["isolation"]["violations"], &json!(0));
             for code in ["MIXED_REPLICATION_FACTORS", "UNKNOWN_BROKER"] {
@@ -805,7 +820,7 @@ proptest! {
                 "brokers": listed(&brokers), "canary": canary, "topics": [topic], "seed": seed.to_string(),
             });
             let placement: Value = serde_json::from_str(&call("place", &request).ok()?).expect("JSON");
-            let plan = call("toReassignmentJson", &placement).expect("a plan");
+            let plan = exported(&placement);
             serde_json::from_str::<Value>(&plan).expect("JSON")["partitions"].as_array().cloned()
         };
         let audit = |rows: &[Value]| {

@@ -178,7 +178,8 @@ fn a_rack_and_ids_are_sets_too() {
     assert_eq!(of(&gone["radius"]["hosted"]), share(1, 8));
     assert_eq!(
         gone["notes"],
-        json!([{"code": "UNKNOWN_BROKERS", "message": "brokers 2, 3, 4, 5, 6, 7 are assigned replicas but not registered, and so not counted in any pod or \
+        json!([{"code": "UNKNOWN_BROKERS", "severity": "info",
+         "message": "brokers 2, 3, 4, 5, 6, 7 are assigned replicas but not registered, and so not counted in any pod or \
          rack"}])
     );
 }

@@ -145,7 +145,14 @@ fn mends(code: &str, request: &Value) {
         let asked = json!({"brokers": asked["brokers"], "current": current});
         elected(current, &call(name, &asked))
     } else {
-        executed(current, &call(name, &asked)["plan"])
+        let mut planned = call(name, &asked);
+        // An audit cannot tell whether an empty broker is new, so its remedy leaves that question to the user.
+        let is_question = |it: &&Value| it["code"] == "EMPTY_BROKER_FILLED" && it["severity"] == "error";
+        if let Some(question) = list(&planned, "findings").iter().find(is_question) {
+            asked["newBrokers"] = question["brokers"].clone();
+            planned = call(name, &asked);
+        }
+        executed(current, &planned["plan"])
     };
     let answer = call("audit", &after);
     assert!(self::cause(&answer, code).is_none(), "{}", answer["causes"]);

@@ -36,7 +36,7 @@ fn desired_topics_keep_their_configs_until_they_exist() {
     let again = cluster.after_with(&plan, &details).unwrap().place(&options).unwrap();
     // Only the topic that Kafka would reject is still missing.
     assert_eq!(again.topics.iter().map(|topic| topic.name.as_str()).collect::<Vec<_>>(), ["strict"]);
-    assert_eq!(again.notes[0].code, FindingCode::ChangeRejected);
+    assert!(again.warnings.iter().any(|it| it.code == FindingCode::ChangeRejected), "{:?}", again.warnings);
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn brokers_and_pods_as_values_equal_those_as_text() {
 #[test]
 fn a_desired_topic_may_bring_its_own_lists() {
     let request = Value::from_json("request", r#"{"inputs": [[1, 2, 3]]}"#).unwrap();
-    let cluster = ClusterModel::from_value(&request).unwrap();
+    let cluster = ClusterModel::from_value(&request).unwrap().with_rack_aware(false);
     let topic = DesiredTopic::new("t").with_replica_assignment(vec![vec![3, 1], vec![3, 2]]);
     let place = |topic| cluster.place(&PlaceOptions::default().seed(1).desired([topic]));
     assert_eq!(place(topic.clone()).unwrap().to_replica_assignment(None).unwrap(), "3:1,3:2");

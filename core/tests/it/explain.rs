@@ -88,8 +88,9 @@ fn p01_the_lonely_broker_is_in_every_partition_because_its_rack_has_no_other() {
     // Of five partitions in a row, rack C leads two.
     assert_eq!(resonance["canLead"], 4);
     assert_eq!(resonance["seeds"], json!({"from": "7", "count": 100}));
-    let warnings: Vec<&Value> = items(&answer["warnings"]).iter().map(|warning| &warning["code"]).collect();
-    assert_eq!(warnings, ["UNEVEN_RACKS"]);
+    let found: Vec<_> = items(&answer["findings"]).iter().map(|it| [&it["code"], &it["severity"]]).collect();
+    assert_eq!(found, [["UNEVEN_RACKS", "info"]]);
+    assert_eq!(answer["warnings"], json!([]));
 }
 
 #[test]
@@ -340,15 +341,16 @@ fn what_is_too_much_to_explain_is_refused_by_name() {
     assert_eq!(error.message(), "resonance.seed: unknown field; a resonance object has seeds");
     // Every second partition in one pod: two specs for each two partitions, a list of all brokers for each.
     let error = refused(&|request| {
-        request["brokers"] =
-            (0..200).map(|id| json!({"id": id, "pod": if id < 100 { "a" } else { "b" }})).collect();
+        request["brokers"] = (0..200)
+            .map(|id| json!({"id": id, "rack": null, "pod": if id < 100 { "a" } else { "b" }}))
+            .collect();
         request["canary"] = json!({"pod": "b", "interval": 2});
         request["topics"] = topic(50_001, 1);
     });
     assert_eq!((error.code(), error.field()), (ErrorCode::LimitExceeded, Some("topics")));
     assert_eq!(error.message(), "topics: 5000100 eligible brokers in all specs, the limit is 5000000");
     let error = refused(&|request| {
-        request["brokers"] = (0..10_000).map(|id| json!({"id": id})).collect();
+        request["brokers"] = (0..10_000).map(|id| json!({"id": id, "rack": null})).collect();
         request["topics"] = topic(3, 10_000);
         request["resonance"] = json!({"seeds": 1});
     });
@@ -441,7 +443,10 @@ proptest! {
         let mut request = request;
         request["resonance"] = json!({"seeds": 3});
         let answer = explained(&request);
-        prop_assert_eq!(&answer["warnings"], &placed["warnings"]);
+        // An explanation lists the errors first.
+        let mut warnings = items(&placed["warnings"]).to_vec();
+        warnings.sort_by_key(|it| it["severity"] != "error");
+        prop_assert_eq!(&answer["warnings"], &json!(warnings));
         for (topic, of_place) in items(&answer["topics"]).iter().zip(items(&placed["topics"])) {
             prop_assert_eq!(&topic["error"], &of_place["error"]);
             if !topic["error"].is_null() {

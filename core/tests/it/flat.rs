@@ -92,12 +92,16 @@ fn it_says_all_that_place_says() {
 fn it_becomes_what_kafkas_tools_and_clients_take() {
     let request = request(&[]);
     let (placed, flat) = (parsed(&answer("place", &request)), flat(&request));
-    assert_eq!(answer("toReassignmentJson", &flat), answer("toReassignmentJson", &placed));
     let with = |function: &str, placement: &Value, rest: &[Value]| {
-        let arguments: Vec<_> = [placement].into_iter().chain(rest).map(plain).collect();
+        let mut arguments: Vec<_> = [placement].into_iter().chain(rest).map(plain).collect();
+        // One of the topics has failed.
+        let refused = call(function, &arguments).map(drop).map_err(|error| error.code().name());
+        assert_eq!(refused, Err("EXPORT_REFUSED"), "{function}");
+        arguments.push(plain(&json!({"allowErrors": true})));
         call(function, &arguments).expect("it answers").into_text()
     };
     for (function, rest) in [
+        ("toReassignmentJson", vec![]),
         ("toReplicaAssignment", vec![json!("orders")]),
         ("toClientCall", vec![json!("kafkajs"), json!("alterPartitionReassignments")]),
     ] {
@@ -138,7 +142,11 @@ fn a_topic_that_failed_stands_without_partitions_and_is_noted() {
     for placement in [parsed(&answer("place", &request)), flat(&request)] {
         let radius = parsed(&answer("blastRadius", &json!({"current": placement, "brokerIds": [1]})));
         let message = "topics with an error, used as listed: 1, first wide: \"INVALID_REPLICATION_FACTOR\"";
-        assert_eq!(radius["notes"], json!([{"code": "TOPIC_ERRORS", "message": message}]));
+        assert_eq!(
+            radius["findings"],
+            json!([{"code": "TOPIC_ERRORS", "severity": "warning", "message": message}])
+        );
+        assert_eq!(radius["notes"], json!([]));
     }
 }
 

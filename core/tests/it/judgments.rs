@@ -138,11 +138,11 @@ fn leaders_now_are_not_preferred_leaders() {
 fn a_rule_that_counts_nowhere_is_said_by_every_report() {
     for call in ["place", "explain", "generate", "validate", "impact", "audit", "blastRadius", "rollout"] {
         let found = answer(&format!("a pod that nobody declares, {call}"));
-        let said =
-            ["findings", "warnings", "notes"].iter().filter_map(|list| found[list].as_array()).flatten();
+        // The warnings are a selection of the findings. A placement on a list of brokers has only that selection.
+        let lists = [if call == "place" { "warnings" } else { "findings" }, "notes"];
+        let said = lists.iter().filter_map(|list| found[list].as_array()).flatten();
         let said: Vec<_> = said.filter(|said| said["code"] == "RULE_IGNORED").collect();
-        // `generate` has its own warning, and the finding of `validate`.
-        assert_eq!(said.len(), 1 + usize::from(call == "generate"), "{call}");
+        assert_eq!(said.len(), 1, "{call}");
         let message = said[0]["message"].as_str().expect("text");
         assert!(message.ends_with("did you mean \"canary\"?"), "{call}: {message}");
     }

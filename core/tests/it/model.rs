@@ -98,7 +98,7 @@ fn exhaustive_sizes_may_exceed_the_limit_of_other_json() {
 #[test]
 fn a_new_replica_goes_to_the_directory_with_the_fewest_logs() {
     let cluster = load(&snapshot()).unwrap();
-    let options = PlanOptions::default();
+    let options = PlanOptions::default().new_brokers([2]);
     let mut plan = cluster.drain(&Failing::Brokers(vec![1]), &options).unwrap().plan;
     plan.entries.retain(|entry| entry.partition == 1);
     plan.entries[0].replicas = vec![3];

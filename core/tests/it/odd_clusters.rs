@@ -41,7 +41,8 @@ fn fewer_replicas_do_not_stay_on_cordoned_brokers() {
     let change = |cordoned: &[usize], partitions: &[Value]| {
         planned(&call(
             "changeReplicationFactor",
-            &json!({"brokers": brokers(4, &[None], cordoned), "current": topic(partitions), "replicationFactor": 2}),
+            &json!({"brokers": brokers(4, &[None], cordoned), "current": topic(partitions), "replicationFactor": 2,
+                "topics": ["t"], "newBrokers": [1, 4]}),
         ))
     };
     // Broker 2 already leads the other partition.
@@ -79,7 +80,8 @@ fn replicas_that_lag_go_first() {
     let change = |factor: u32| {
         planned(&call(
             "changeReplicationFactor",
-            &json!({"brokers": brokers(3, &[None], &[]), "current": topic(std::slice::from_ref(&partition)), "replicationFactor": factor}),
+            &json!({"brokers": brokers(3, &[None], &[]), "current": topic(std::slice::from_ref(&partition)),
+                "replicationFactor": factor, "topics": ["t"]}),
         ))
     };
     assert_eq!(change(2), [(0, json!([2, 3]))]);
@@ -109,6 +111,7 @@ fn a_limit_makes_no_partition_lose_a_rack() {
         "brokers": brokers(6, &[Some("a"), Some("b"), Some("c")], &[]),
         "current": topic(&[on(&[3, 1, 2]), on(&[3, 1, 2]), on(&[3, 1, 2])]),
         "brokerIds": [3],
+        "newBrokers": [6],
         "maxMovesPerBroker": 1,
     });
     let drained = call("drain", &request);
@@ -119,7 +122,8 @@ fn a_limit_makes_no_partition_lose_a_rack() {
 #[test]
 fn what_a_limit_leaves_is_counted() {
     let racks = [Some("a"), Some("b")];
-    let narrow = json!({"brokers": brokers(3, &racks, &[]), "current": topic(&[on(&[1, 3]), on(&[1, 3])]), "maxMovesPerBroker": 1});
+    let narrow = json!({"brokers": brokers(3, &racks, &[]), "current": topic(&[on(&[1, 3]), on(&[1, 3])]),
+        "newBrokers": [2], "maxMovesPerBroker": 1});
     let fixed = call("fix", &narrow);
     assert_eq!((planned(&fixed).len(), &fixed["remaining"]), (1, &json!(1)));
     let rows: Vec<Value> = (0..6).map(|at| on(&[at % 2 + 1])).collect();
@@ -249,11 +253,12 @@ fn an_audit_notes_listings_from_different_times() {
     let conflicts = |leader: Value, isr: &[i32]| {
         let current = topic(&[json!({"replicas": [9, 1, 2], "leader": leader, "isr": isr})]);
         let audit = call("audit", &json!({"brokers": brokers(3, &[Some("a")], &[]), "current": current}));
-        let mut notes = audit["notes"].as_array().unwrap().clone();
+        let mut notes = audit["findings"].as_array().unwrap().clone();
         notes.retain(|note| note["code"] == "INPUTS_CONFLICT");
         notes
     };
     let notes = conflicts(json!(1), &[9, 1, 2]);
+    assert_eq!(notes[0]["severity"], "warning");
     assert!(
         notes[0]["message"].as_str().unwrap().starts_with("the topics have replicas in sync on broker 9,")
     );

@@ -51,7 +51,8 @@ fn codes(answer: &Value) -> Vec<&str> {
 fn placed(brokers: &Value, rules: &Value, partitions: u32, factor: u32) -> Result<Value, Error> {
     call(
         "place",
-        &json!({"brokers": brokers, "rules": rules, "topics": [topic("t", partitions, factor)], "seed": "7"}),
+        &json!({"brokers": brokers, "rules": rules, "topics": [topic("t", partitions, factor)], "seed": "7",
+            "requireRacks": false}),
     )
 }
 

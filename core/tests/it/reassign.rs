@@ -106,15 +106,17 @@ fn what_cannot_be_reached_is_said_and_the_rest_is_given_on_request() {
 #[test]
 fn replicas_are_added_to_unused_racks_and_taken_from_shared_ones() {
     let brokers: Vec<Value> = (0..6).map(|id| json!({"id": id, "rack": (["a", "b", "c"][id % 3])})).collect();
-    let mut request =
-        json!({"brokers": brokers, "current": rows(&[&[0, 3], &[1, 2], &[2, 0]]), "replicationFactor": 3});
+    let mut request = json!({"brokers": brokers, "current": rows(&[&[0, 3], &[1, 2], &[2, 0]]), "replicationFactor": 3,
+            "newBrokers": [4, 5]});
     let planned = call("changeReplicationFactor", &request);
+    assert_eq!(replicas(&planned).len(), 3);
     for (_, replicas) in replicas(&planned) {
         let racks: std::collections::BTreeSet<i64> = replicas.iter().map(|id| id % 3).collect();
         assert!(racks.len() == 3 || replicas[..2] == [0, 3] && racks.len() == 2, "{replicas:?}");
     }
     request["current"] = rows(&[&[0, 3, 1]]);
     request["replicationFactor"] = json!(2);
+    request["topics"] = json!(["t"]);
     assert_eq!(replicas(&call("changeReplicationFactor", &request)), [(0, vec![0, 1])]);
 }
 

@@ -67,7 +67,19 @@ fn every_example_is_answered() {
             assert_eq!(answer["notes"], json!([]), "{id}");
             let headline = answer["overview"]["headline"].as_str().expect("a text");
             assert_eq!(headline.starts_with("no stray"), answer["strays"] == json!([]), "{id}");
-            answer.as_object_mut().expect("an object").retain(|key, _| key != "notes" && key != "overview");
+            let moved = answer["alreadyMoved"].as_array().expect("a list");
+            let has_strays =
+                answer["strays"] != json!([]) || moved.iter().any(|log| log["state"] == "stray_dir");
+            let findings = answer["findings"].as_array().expect("a list").iter();
+            let found: Vec<_> = findings.map(|it| [&it["code"], &it["severity"]]).collect();
+            let expected = if has_strays {
+                json!([[["STRAY_LOGS", "warning"]], "findings"])
+            } else {
+                json!([[], "fine"])
+            };
+            assert_eq!(json!([found, answer["verdict"]]), expected, "{id}");
+            let added = ["findings", "notes", "overview", "verdict"];
+            answer.as_object_mut().expect("an object").retain(|key, _| !added.contains(&key.as_str()));
             assert_eq!(answer, answered(&example["output"]), "{id}");
             continue;
         };
@@ -180,7 +192,9 @@ fn names_are_read_as_kafka_writes_them() {
             (error.code().name(), error.field()),
             ("BAD_DIR_NAME", Some("logDirs[0].logDirs[0].logs[0].dir"))
         );
-        assert_eq!(error.value(), Some(format!("\"{dir}\"").as_str()));
+        // A long run of digits and letters may be a secret.
+        let shown = if dir.len() > unique.len() { "..." } else { &dir };
+        assert_eq!(error.value(), Some(format!("\"{shown}\"").as_str()));
     }
 }
 
@@ -189,7 +203,7 @@ fn the_directory_of_a_file_system_is_no_log() {
     let answer = found(&listing(&json!([{"dir": "lost+found", "size": 16384}, {"dir": "foo-1", "size": 5}])));
     assert_eq!(answer["strayBytes"], json!("5"));
     let message = "/d of broker 1 has lost+found: the broker will not start again until it is removed";
-    assert_eq!(answer["notes"], json!([{"code": "NO_LOG", "message": message}]));
+    assert_eq!(answer["notes"], json!([{"code": "NO_LOG", "severity": "info", "message": message}]));
 }
 
 #[test]

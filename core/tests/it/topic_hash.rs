@@ -116,7 +116,7 @@ fn topics_and_groups_of_a_state() {
                 {"group": "of-bar", "hash": null, "missingTopics": []},
                 {"group": "none", "hash": "0", "missingTopics": ["away", "gone"]},
             ],
-            "notes": [{"code": "TOPIC_ID_UNKNOWN",
+            "notes": [{"code": "TOPIC_ID_UNKNOWN", "severity": "info",
                        "message": "topics without a 22-character id have no hash: 1, first bar"}],
             "overview": {"headline": "hashes of 1 of 2 topics and 2 of 3 groups", "lines": [], "notChecked": [],
                          "text": "hashes of 1 of 2 topics and 2 of 3 groups\n\

@@ -125,7 +125,7 @@ fn unsafe_results(cluster: &Cluster, partial: &Value, seed: u32) -> Vec<(&'stati
     let planners = [
         ("isolate", json!({"canary": {"pod": "canary", "interval": 6}})),
         ("drain", json!({"brokerIds": [2, 5]})),
-        ("changeReplicationFactor", json!({"replicationFactor": 2})),
+        ("changeReplicationFactor", json!({"replicationFactor": 2, "allowFewerReplicas": true})),
         ("rebalance", json!({})),
         ("fill", json!({"brokerIds": [4]})),
         ("fix", json!({})),
@@ -133,7 +133,11 @@ fn unsafe_results(cluster: &Cluster, partial: &Value, seed: u32) -> Vec<(&'stati
     ];
     // Each seed tries three of them.
     for (name, options) in planners.iter().cycle().skip(seed as usize * 3).take(3) {
-        let planned = call(name, partial, options);
+        let mut options = options.clone();
+        if *name != "balanceLeaders" {
+            options["requireRacks"] = false.into();
+        }
+        let planned = call(name, partial, &options);
         let plan = planned["plan"].clone();
         let checked = (!items(&plan["partitions"]).is_empty())
             .then(|| call("validate", partial, &json!({"plan": plan})));

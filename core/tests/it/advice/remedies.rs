@@ -87,7 +87,13 @@ fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
         return after;
     }
     options["canary"] = rule.clone();
-    let planned = call(name, &cluster.snapshot(), &options);
+    let mut planned = call(name, &cluster.snapshot(), &options);
+    // An audit cannot tell whether an empty broker is new, so its remedy leaves that question to the user.
+    let is_question = |it: &&Value| it["code"] == "EMPTY_BROKER_FILLED" && it["severity"] == "error";
+    if let Some(question) = items(&planned["findings"]).iter().find(is_question) {
+        options["newBrokers"] = question["brokers"].clone();
+        planned = call(name, &cluster.snapshot(), &options);
+    }
     assert_eq!(
         (&planned["counts"]["error"], warning(&planned, "MOVE_BLOCKS_WRITES")),
         (&json!(0), None),

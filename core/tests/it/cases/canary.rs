@@ -1,6 +1,6 @@
 //! Canary partitions: who is drawn in, who is kept out.
 
-use podstripe::{ErrorCode, cluster::BrokerId};
+use podstripe::{ErrorCode, analysis::Severity, cluster::BrokerId};
 use serde_json::{Value, json};
 
 use super::case::{
@@ -45,8 +45,9 @@ fn c02_a_topic_smaller_than_the_interval_has_no_canary_partition() {
             let confined = confined_to(&answer, "canary");
             assert_eq!(json!(confined), expect["canary_partitions"][at]);
             assert_eq!(json!(replicas_on(&rows(&answer), &[4, 5, 6])), expect["brokers_4_5_6_replicas"][at]);
-            let warned = answer.warnings.iter().any(|warning| warning.code.name() == "NO_ISOLATED_PARTITION");
-            assert_eq!(warned, confined.is_empty());
+            let check = answer.check();
+            let found = check.findings.iter().find(|it| it.code.name() == "NO_ISOLATED_PARTITION");
+            assert_eq!(found.map(|it| it.severity), confined.is_empty().then_some(Severity::Info));
         }
     }
 }

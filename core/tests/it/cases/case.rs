@@ -2,7 +2,7 @@
 
 use podstripe::{
     Error,
-    analysis::Finding,
+    analysis::{Finding, Severity},
     api::{self, PlaceRequest, Placement},
     cluster::{Broker, BrokerId},
     formats::parse_brokers,
@@ -91,6 +91,15 @@ pub(crate) fn warning<'a>(answer: &'a Placement, code: &str) -> &'a Finding {
     let first = found.next().unwrap_or_else(|| panic!("no {code} in {:?}", answer.warnings));
     assert_eq!(found.next(), None);
     first
+}
+
+/// The only finding of this kind, which must be an info.
+pub(crate) fn info(answer: &Placement, code: &str) -> Finding {
+    let check = answer.check();
+    let mut found = check.findings.iter().filter(|finding| finding.code.name() == code);
+    let first = found.next().unwrap_or_else(|| panic!("no {code} in {:?}", check.findings));
+    assert_eq!((first.severity, found.next()), (Severity::Info, None));
+    first.clone()
 }
 
 /// A number that an error carries.

@@ -4,7 +4,7 @@ use podstripe::api::Placement;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-use super::case::{integer, list, placed, read, request, rows, topic, warning};
+use super::case::{info, integer, list, placed, read, request, rows, topic};
 
 /// Replicas and leaders of each rack.
 fn by_rack(answer: &Placement) -> BTreeMap<String, (u64, u64)> {
@@ -47,7 +47,7 @@ fn p01_the_lonely_broker_of_a_rack_gets_every_partition_and_the_answer_says_why(
     assert_eq!(json!(hot.replicas), expect["broker_replicas_exact"]["3"]);
     assert!(racks(&answer).iter().all(|racks| json!(distinct(racks)) == expect["every_partition_racks"]));
 
-    let uneven = warning(&answer, "UNEVEN_RACKS");
+    let uneven = info(&answer, "UNEVEN_RACKS");
     assert_eq!(uneven.brokers, [3]);
     for part in ["rack C has 1 broker", "broker 3 (rack C)", "30 of 30 partitions", "2 times as many"] {
         assert!(uneven.message.contains(part), "{} lacks {part}", uneven.message);
@@ -59,7 +59,7 @@ fn p01_of_equally_loaded_brokers_the_lowest_id_is_named() {
     let racks = [(4, "C"), (2, "B"), (1, "A"), (3, "C")];
     let brokers: Value = racks.iter().map(|(id, rack)| json!({"id": id, "rack": rack})).collect();
     let answer = placed(&request(&brokers, &topic(&json!(6), &json!(3)), 1));
-    let uneven = warning(&answer, "UNEVEN_RACKS");
+    let uneven = info(&answer, "UNEVEN_RACKS");
     assert!(uneven.message.contains("broker 1 (rack A)"), "{}", uneven.message);
     assert!(uneven.message.contains("broker 3 (rack C)"), "{}", uneven.message);
 }

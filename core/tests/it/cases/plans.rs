@@ -217,8 +217,8 @@ fn c05_a_plan_without_the_rule_is_warned_of_when_it_is_made() {
     let codes = |name: &str| -> Vec<String> {
         list(&answered(name)["warnings"]).iter().map(|warning| text(&warning["code"]).to_owned()).collect()
     };
-    assert_eq!(codes("C05 variants[0]"), ["PODS_WITHOUT_RULE"]);
-    assert_eq!(codes("C05 variants[1]"), [""; 0]);
+    assert_eq!(codes("C05 variants[0]"), ["LEAVES_POD", "LEAVES_POD", "PODS_WITHOUT_RULE"]);
+    assert_eq!(codes("C05 variants[1]"), ["PLAN_CHANGES_NOTHING"]);
 }
 
 #[test]

@@ -101,10 +101,10 @@ fn a_quorum_that_is_cut_off_or_contradicted_is_named() {
     let error = ClusterModel::load([TOPICS, cut]).unwrap_err();
     assert!(error.message().ends_with("expected its line CurrentVoters"), "{error}");
     let model = ClusterModel::load(["1,2,3", TOPICS, STATUS, &STATUS.replace("[1,2,3]", "[1,2,4]")]).unwrap();
-    let notes = model.rollout(&RolloutOptions::default()).unwrap().notes;
+    let findings = model.rollout(&RolloutOptions::default()).unwrap().findings;
     assert!(
-        notes.iter().any(|it| it.code == FindingCode::InputsConflict && it.message.contains("voters")),
-        "{notes:?}"
+        findings.iter().any(|it| it.code == FindingCode::InputsConflict && it.message.contains("voters")),
+        "{findings:?}"
     );
 }
 

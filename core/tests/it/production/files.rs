@@ -45,7 +45,8 @@ fn ambiguous_inventories_are_rejected() {
 fn a_table_of_pods_with_an_unknown_heading_names_the_missing_column() {
     let arguments = [json!("id,rack\n0,a"), json!({"pods": "broker,group\n0,stable"})];
     let error = try_call("readBrokers", &arguments).unwrap_err();
-    assert!(error.contains("a pod column") && error.contains("broker,group"), "{error}");
+    // The error does not repeat the line, which may hold a secret.
+    assert_eq!(error, "pods: expected a header with a broker column and a pod column");
 }
 
 #[test]

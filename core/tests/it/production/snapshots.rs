@@ -43,7 +43,7 @@ fn an_unlisted_broker_with_replicas_is_down_and_not_another_rack() {
     assert_eq!(column(cluster, "fenced"), json!([false, false, false, true]));
     assert!(has_code(&read["notes"], "UNKNOWN_BROKERS"));
     let audit = call("audit", json!({"brokers": cluster, "current": snapshot}));
-    assert_eq!(column(&audit["causes"], "code"), json!(["BROKER_FENCED"]));
+    assert_eq!(column(&audit["causes"], "code"), json!(["BROKER_FENCED", "INPUTS_CONFLICT"]));
     let drained = call("drain", json!({"brokers": cluster, "current": snapshot, "brokerIds": [4]}));
     assert_eq!(column(&drained["plan"]["partitions"], "replicas"), json!([[2, 3, 1]]));
     let topic = json!({"name": "new", "partitions": 1, "replicationFactor": 3});

@@ -159,8 +159,9 @@ fn a_vacuous_rule_confines_no_more_than_it_matches() {
 #[test]
 fn a_topic_without_a_canary_partition_is_named_even_if_isolation_is_vacuous() {
     let answer = api::place(&all_in_one_pod(6, 10)).unwrap();
-    let warning = answer.warnings.iter().find(|warning| warning.code.name() == "NO_ISOLATED_PARTITION");
-    assert_eq!(warning.map(|warning| warning.topics.as_slice()), Some(["t".to_owned()].as_slice()));
+    let check = answer.check();
+    let found = check.findings.iter().find(|it| it.code.name() == "NO_ISOLATED_PARTITION");
+    assert_eq!(found.map(|it| it.topics.as_slice()), Some(["t".to_owned()].as_slice()));
 }
 
 #[test]

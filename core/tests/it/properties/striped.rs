@@ -112,6 +112,7 @@ fn brokers_that_are_on_their_way_out_take_nothing_and_are_named() {
     let answer = api::place(&PlaceRequest::new(brokers, vec![TopicRequest::new("t", 9, 2)], 1)).unwrap();
     let replicas: Vec<u64> = answer.load().iter().map(|load| load.replicas).collect();
     assert_eq!(replicas, [9, 0, 0, 9]);
-    let warning = answer.warnings.iter().find(|warning| warning.code.name() == "UNUSABLE_BROKERS").unwrap();
-    assert_eq!(warning.brokers, [2, 3]);
+    let check = answer.check();
+    let found = check.findings.iter().find(|it| it.code.name() == "UNUSABLE_BROKERS").unwrap();
+    assert_eq!(found.brokers, [2, 3]);
 }

@@ -266,7 +266,9 @@ fn plans(calls: &mut Calls) {
     let current = of(&|id| json!([id % 3]));
     let request = json!({"plan": of(&|_| json!([0, 1, 2])), "brokers": brokers, "current": current});
     calls.add("G08", "validate", request);
-    let request = json!({"brokers": brokers, "current": current, "replicationFactor": 3, "seed": "1"});
+    let mut request = json!({"brokers": brokers, "current": current, "replicationFactor": 3, "seed": "1"});
+    calls.add("G08 by generate, with unknown racks", "generate", request.clone());
+    request["requireRacks"] = json!(false);
     calls.add("G08 by generate", "generate", request);
 
     for (at, text) in variants("G09-version-field").iter().enumerate() {
