@@ -103,7 +103,7 @@ def test_the_export_of_a_result_with_an_error_needs_consent(export):
         place(cluster.brokers, topics, canary=misspelt),
         place(BROKERS, [*topics, Topic("wide", 1, 9)], errors="report"),
     ):
-        with pytest.raises(ExportRefusedError, match=r"because of an error: .*(canry|wide).*allow_errors"):
+        with pytest.raises(ExportRefusedError, match=r"because of an error \(.*(canry|wide).*allow_errors"):
             export(result)
         assert export(result, allow_errors=True)
     assert export(cluster.drain(1)) and export(cluster.place(topics))
@@ -112,7 +112,7 @@ def test_the_export_of_a_result_with_an_error_needs_consent(export):
 def test_saving_a_result_with_an_error_needs_consent():
     cluster, misspelt = load(cluster_of(RACKS, TOPICS), pods=PODS), Canary("canry", 10)
     for result in (cluster.place(Topic("new", 6, 3), canary=misspelt), cluster.drain(1, canary=misspelt)):
-        with pytest.raises(ExportRefusedError, match=r"because of an error: .*canry.*allow_errors"):
+        with pytest.raises(ExportRefusedError, match=r"because of an error \(.*canry.*allow_errors"):
             cluster.save_plan(result)
         assert cluster.save_plan(result, allow_errors=True)
 

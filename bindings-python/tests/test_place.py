@@ -97,7 +97,8 @@ def test_the_answer_s_objects_are_its_json(kip_brokers: list[Broker]) -> None:
     for topic in answer["topics"]:
         assert topic["replicas"] == placed.topics[topic["name"]].replicas
     assert [load["replicas"] for load in answer["load"]] == [load.replicas for load in placed.load]
-    assert [it["code"] for it in answer["findings"]] == [it.code for it in placed.findings] == ["NO_ISOLATED_PARTITION"]
+    # Like the JSON of `podstripe/place`, that for a plain list of brokers has no check.
+    assert "findings" not in answer and [it.code for it in placed.findings] == ["NO_ISOLATED_PARTITION"]
     assert (answer["warnings"], placed.warnings) == ([], ())
     plan = json.loads(placed.to_reassignment_json())
     assert plan["version"] == 1

@@ -436,6 +436,7 @@ impl FindingCode {
         match self {
             _ if self.is_only_a_cause() => &[],
             Self::CanaryOutsidePod
+            | Self::EmptyTopic
             | Self::ConflictingPodRules
             | Self::DiskFull
             | Self::DuplicateReplica

@@ -10,7 +10,7 @@ use crate::{
 pub(crate) fn refuse_error(error: Option<&str>) -> Result<(), Error> {
     let Some(error) = error else { return Ok(()) };
     let message = format_args!(
-        "not exported, because of an error: {error}. To export it anyway, set {}",
+        "not exported, because of an error ({error}). To export it anyway, set {}",
         Name("allowErrors")
     );
     Err(Error::new(ErrorCode::ExportRefused, message))

@@ -345,7 +345,7 @@ impl<'f> Group<'f> {
         let (mut message, mut advice) = (self.message(&brokers, aims.is_some()), self.advice(aims));
         if let Some(aims) = aims.filter(|_| self.code == FindingCode::ReplicasLagging) {
             if !aims.copying.is_empty() {
-                let copying = Vec::from_iter(aims.copying.iter().copied());
+                let copying = aims.copying.iter().copied().collect::<Vec<_>>();
                 message = format!("{message}; a reassignment may still be copying to {}", named(&copying));
                 advice = Some("audit a snapshot, which shows reassignments, or wait for the copy");
             }

@@ -63,6 +63,7 @@ crate::schema::named_schema!(struct RemedyCall, "RemedyCall", {
 
 /// What an audit knows besides its findings.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Aims {
     /// How many replicas every partition is to have, if the caller says so.
     pub(crate) replication_factor: Option<u64>,

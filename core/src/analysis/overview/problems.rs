@@ -12,6 +12,9 @@ use crate::{
     error::count_of,
 };
 
+/// The findings that are worse than any other of their severity, the worst first.
+const OUTAGES: [FindingCode; 3] =
+    [FindingCode::QuorumLost, FindingCode::OfflinePartition, FindingCode::UnderMinIsr];
 /// The most that a headline quotes of a problem.
 const MAX_HEADLINE_BYTES: usize = 70;
 
@@ -83,7 +86,13 @@ impl<'a> Problems<'a> {
         };
         let groups = self.groups();
         let causes = groups.iter().filter(|it| it.first.is_problem()).count();
-        let worst = self.message(groups.first()?);
+        let top = groups.first()?;
+        let outage = OUTAGES.iter().find_map(|code| {
+            let finding =
+                self.findings.iter().find(|it| it.code == *code && it.severity == top.first.severity)?;
+            groups.iter().find(|group| group.code == finding.cause.unwrap_or(*code))
+        });
+        let worst = self.message(outage.unwrap_or(top));
         // What follows a semicolon is advice or detail.
         let worst = shortened(worst.split("; ").next().unwrap_or_default(), MAX_HEADLINE_BYTES);
         let worst = if causes == 1 { worst } else { format!("worst: {worst}") };

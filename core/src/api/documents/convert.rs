@@ -199,10 +199,11 @@ impl<'a> ConvertRequest<'a> {
 /// # Errors
 /// Returns the errors of [`read_document`](crate::formats::read_document), [`Content::of_topics`] and [`Content::write`].
 pub fn convert(request: &ConvertRequest<'_>) -> Result<String, Error> {
-    let mut content = parse(&request.from)?.content;
-    if !request.allow_errors {
+    let has_replicas = !matches!(request.to, Format::Brokers | Format::BrokerList | Format::TopicsToMove);
+    if has_replicas && !request.allow_errors {
         check_export_of_text(request.from.text, &|other| request.topic.is_some_and(|name| name != other))?;
     }
+    let mut content = parse(&request.from)?.content;
     if let Some(topic) = request.topic {
         let only = TopicFilter { topics: Some([topic.into()].into()), internal: true };
         content = content.of_topics("topic", &only)?;

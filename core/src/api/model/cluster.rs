@@ -329,13 +329,13 @@ impl<'a> ClusterModel<'a> {
 
     /// Rejects a call that chooses brokers, if the cluster may have a rule that was not read and none is given.
     pub(crate) fn check_rule_is_known(&self) -> Result<(), Error> {
-        let notes = if self.rules().is_empty() { self.notes_on(&[]) } else { Vec::new() };
+        let is_unread = self.published.as_ref().is_some_and(|it| it.problem.is_some());
+        let notes = if is_unread || self.rules().is_empty() { self.notes_on(&[]) } else { Vec::new() };
         let is_waived = notes.iter().any(|note| note.code == FindingCode::RuleReplaced);
         let Some(note) = notes.iter().find(|note| note.code == FindingCode::RuleUnknown && !is_waived) else {
             return Ok(());
         };
-        let message =
-            format_args!("{}. If the cluster has no rule, give a canary interval of 0", note.message);
+        let message = format_args!("{}. To go without a rule, give a canary interval of 0", note.message);
         Err(Error::new(ErrorCode::RuleUnknown, message))
     }
 

@@ -7,7 +7,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use crate::{
     api::request::inputs::{check_not_withheld, error_in},
-    error::Error,
+    error::{Error, ErrorCode},
     formats::{
         self, SAVED_PLAN, check_rows, details_from, origin_from, placed_client_call, placed_rows, plan_from,
         rows_of_topic, topic_name,
@@ -101,7 +101,11 @@ pub(crate) fn check_export(result: &Value, keeps_configs: &dyn Fn(&str) -> bool)
 pub(crate) fn check_export_of_text(text: &str, keeps_configs: &dyn Fn(&str) -> bool) -> Result<(), Error> {
     let is_own = ["\"seed\"", SAVED_PLAN, PLAN_ORIGIN].iter().any(|mark| text.contains(mark));
     match is_own.then(|| Value::from_json("text", text.trim_start_matches('\u{feff}'))) {
-        Some(Ok(result)) => check_export(&result, keeps_configs),
+        // The reader reports any other fault, with the right field.
+        Some(Ok(result)) => match check_export(&result, keeps_configs) {
+            Err(error) if error.code() == ErrorCode::ExportRefused => Err(error),
+            _ => Ok(()),
+        },
         _ => Ok(()),
     }
 }

@@ -57,7 +57,9 @@ impl Options for Detailed {
         let (details, is_empty) = details_of_input(&reading.object.required("plan", "a plan")?)?;
         let plan = if is_empty { Plan::default() } else { Plan::read(reading)? };
         // The check is about this cluster's topics, and not about those that the placer saw.
-        reading.notes.retain(|note| !details.is_creation || note.code != FindingCode::PartialView);
+        reading.notes.retain(|note| {
+            !details.is_creation || !matches!(note.code, FindingCode::PartialView | FindingCode::TopicErrors)
+        });
         Ok(Self(plan, details))
     }
 }

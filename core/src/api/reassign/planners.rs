@@ -410,7 +410,7 @@ impl ClusterModel<'_> {
             match (finding.code, finding.severity) {
                 // The caller has accepted a plan that stops short of the goal.
                 (FindingCode::TooFewBrokers, _) if limits.partial && !is_empty => {
-                    finding.severity = Severity::Warning
+                    finding.severity = Severity::Warning;
                 }
                 // An empty plan would pass for "nothing to do".
                 (FindingCode::LimitTooLow | FindingCode::DrainIncomplete, Severity::Warning) if is_empty => {

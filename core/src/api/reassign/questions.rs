@@ -38,7 +38,7 @@ impl ClusterModel<'_> {
         Ok(planned)
     }
 
-    /// Asks about the empty brokers that a plan uses although it does not need them. Nothing tells a new broker from one
+    /// Asks about the empty brokers that a plan uses although others could take the replicas. Nothing tells a new broker from one
     /// that was drained.
     fn empty_brokers(&self, task: &Task, planned: &mut Reassigned) -> Result<Option<Finding>, Error> {
         let Some(at) = planned.findings.iter().position(|it| it.code == FindingCode::EmptyBrokerFilled)
@@ -56,12 +56,9 @@ impl ClusterModel<'_> {
             return Ok(None);
         }
         let without = self.borrowed().with_retiring(&unknown).run_without_overview(task)?;
-        let loses_rack =
-            |it: &Finding| it.code == FindingCode::RackRetiring && !planned.findings.contains(it);
         let others_suffice = without.unreachable.len() <= planned.unreachable.len()
             && without.remaining <= planned.remaining
-            && without.counts.error <= planned.counts.error
-            && !without.findings.iter().any(loses_rack);
+            && without.counts.error <= planned.counts.error;
         let message = format!(
             "{} {} empty, and may be new or already drained; list new ones in newBrokers, and drained ones in the option \
              retiring",

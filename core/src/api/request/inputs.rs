@@ -101,13 +101,13 @@ pub(crate) fn error_in(result: &Value) -> Option<String> {
     })
 }
 
-/// Rejects a planner's result that has no plan because its goal is unreachable. It must not pass for "nothing to do".
+/// Rejects a planner's result that has no plan because of an error. It must not pass for "nothing to do".
 pub(crate) fn check_not_withheld(result: &Field<'_>) -> Result<(), Error> {
     let value = result.value();
     let is_empty = matches!(plan_in(value).at("partitions"), Some(Value::List(rows)) if rows.is_empty());
-    if is_empty && (has_items(value.at("unreachable")) || error_in(value).is_some()) {
-        let what =
-            format_args!("this result has no plan, because its goal cannot be reached; see its findings");
+    let unreachable = || has_items(value.at("unreachable")).then(|| "its goal cannot be reached".into());
+    if is_empty && let Some(error) = error_in(value).or_else(unreachable) {
+        let what = format_args!("this result has no plan: {error}");
         return Err(result.error(ErrorCode::InvalidRequest, what));
     }
     Ok(())
@@ -159,6 +159,7 @@ pub(crate) fn assignment_from(
     let mut hints = Hints { half, ..Hints::default() };
     if !matches!(field.value(), Value::Text(_)) {
         reject_empty(field, "topics or a plan")?;
+        check_not_withheld(field)?;
         let parts: &[&str] = match half {
             Some(Half::Current) => &["topics", "current", "plan"],
             _ => &["proposed", "plan", "topics"],

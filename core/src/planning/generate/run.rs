@@ -38,7 +38,7 @@ use crate::{
     placement::Spread,
     planning::export::refuse_error,
     planning::place::{
-        checked::merged,
+        checked::{code_in_check, merged},
         request::{Algorithm, PlaceRequest, TopicRequest, spread_name},
         result::Placement,
         run::{Program, Source, place_as},
@@ -128,7 +128,11 @@ pub(crate) fn generate_on(
     InputFindings::take(&mut generated.notes, &cluster.cluster)
         .explained_in(&mut generated.causes)
         .add_to(&mut findings);
+    let is_repeated = |own: &Finding| findings.iter().any(|it| code_in_check(own.code) == Some(it.code));
+    generated.findings.retain(|own| !is_repeated(own));
     generated.findings = merged(findings, generated.findings);
+    // The placement alone must not be exported either.
+    generated.proposed.edit_findings(|own| own.clone_from(&generated.findings));
     generated.summarize();
     Ok(generated)
 }

@@ -34,6 +34,12 @@ impl Placement {
         });
         let mut check = check.unwrap_or_else(|error| PlacementCheck::of_conflict(&error));
         // The placer's findings are in `warnings` already, so they must stay as they are.
+        check.findings.retain(|found| {
+            let has_topic = |it: &Finding| {
+                it.topics.is_empty() || found.topic.iter().all(|name| it.topics.contains(name))
+            };
+            !own.iter().any(|it| code_in_check(it.code) == Some(found.code) && has_topic(it))
+        });
         check.findings = merged(own.clone(), check.findings);
         Cow::Owned(check)
     }
@@ -63,17 +69,28 @@ impl Placement {
         let (Check::Done(PlacementCheck { findings, .. }) | Check::Deferred { findings, .. }) =
             &mut self.check;
         edit(findings);
+        Counts::ordered(findings);
         self.warnings = problems(findings);
     }
 
     /// Completes the placer's findings with those of the check.
     pub(crate) fn set_check(&mut self, mut check: PlacementCheck) {
         let mut own = self.findings().to_vec();
-        // Only the check knows whether the growth is allowed.
-        own.retain(|finding| finding.code != FindingCode::ProtectedTopic);
+        own.retain(|finding| code_in_check(finding.code).is_none());
         check.findings = merged(check.findings, own);
         self.warnings = problems(&check.findings);
         self.check = Check::Done(check);
+    }
+}
+
+/// Returns the code under which the check reports a problem of the placer, if it knows better whether there is one.
+pub(crate) const fn code_in_check(code: FindingCode) -> Option<FindingCode> {
+    match code {
+        FindingCode::UnavailableBrokersListed => Some(FindingCode::UnavailableBroker),
+        FindingCode::PodlessBrokers => Some(FindingCode::PodlessBroker),
+        FindingCode::EmptyTopic => Some(FindingCode::CreationRejected),
+        FindingCode::ProtectedTopic | FindingCode::RacksIncomplete => Some(code),
+        _ => None,
     }
 }
 

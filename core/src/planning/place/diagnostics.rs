@@ -98,7 +98,7 @@ pub(crate) fn of_placement(
         unmatched.clear();
     }
     for (code, severity, names, what) in [
-        (FindingCode::EmptyTopic, Severity::Warning, empty, "no partitions; Kafka rejects such a topic"),
+        (FindingCode::EmptyTopic, Severity::Error, empty, "no partitions; Kafka rejects such a topic"),
         (
             FindingCode::KeysMove,
             Severity::Info,

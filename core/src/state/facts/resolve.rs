@@ -267,11 +267,13 @@ impl ClusterFacts<'_> {
         let Some(rules) = rules else { return };
         self.other_notes.extend(replacement_note(&settings.rules, &rules));
         settings.rules = rules;
-        let is_unread = |published: &Published| published.problem.is_some();
         let lists_rule_topic = !settings.has_rules() && take(&mut self.scope.lists_rule_topic);
-        if settings.published.as_ref().map_or(lists_rule_topic, |it| is_unread(it) && !settings.has_rules()) {
-            let message =
-                format_args!("this is a what-if: no rule is given, but topic {RULE_TOPIC} may hold one");
+        if settings.published.as_ref().map_or(lists_rule_topic, |it| it.problem.is_some()) {
+            let message = if settings.has_rules() {
+                format!("this is a what-if: a rule is given, but topic {RULE_TOPIC} may hold another")
+            } else {
+                format!("this is a what-if: no rule is given, but topic {RULE_TOPIC} may hold one")
+            };
             self.other_notes.push(Finding::note(FindingCode::RuleReplaced, message));
         }
     }

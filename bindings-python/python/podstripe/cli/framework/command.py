@@ -165,7 +165,7 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
                     result = call(function, values, run)
                 if run.ignores_unknown_pod:
                     ignored.add(UNKNOWN_POD)
-                    run.allows_errors |= {it.code for it in result.causes if it.severity == "error"} == {UNKNOWN_POD}
+                    run.allows_errors |= _only_lacks_pod(result)
                 else:
                     check_rules((*result.notes, *result.causes))
                 _save(run, result, output.save)
@@ -191,6 +191,13 @@ def noting_refusal(result: Result) -> Iterator[None]:
         if error.code != "EXPORT_REFUSED":
             raise
         result.failure = with_flags(error, {"allow_errors": "--allow-errors"})
+
+
+def _only_lacks_pod(result: Result) -> bool:
+    """Returns whether an unknown pod is all that could keep a result from being exported."""
+    topics = result.answer.topics.values() if isinstance(result.answer, Placement) else ()
+    errors = {it.code for it in result.causes if it.severity == "error"}
+    return errors == {UNKNOWN_POD} and not any(topic.configs for topic in topics)
 
 
 def _save(run: Run, result: Result, save: Path | None) -> None:

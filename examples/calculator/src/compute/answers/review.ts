@@ -94,7 +94,9 @@ function risksOfPlans(chain: Chain, throttle: number | null): ListedRisk[] {
 }
 
 /** Returns the plan as `podstripe apply` reads it. The page itself asks before it exports one with errors. */
-export const savedPlanOf = cached(1, ({ start, plan }: Step) => (plan ? start.savePlan(plan, { allowErrors: true }) : undefined));
+export const savedPlanOf = cached(1, ({ start, plan }: Step) =>
+  plan ? start.savePlan(plan, { allowErrors: true }) : undefined,
+);
 
 const risksOfStep = cached(1, (step: Step): Risk[] => {
   const { start, result, leaderCanary } = step;
