@@ -506,7 +506,7 @@ export interface Cluster {
   elect(plan?: PlanInput | null, options?: Short<OptionsOf<ElectRequest>>): Results["elect"];
   elect(plan?: PlanInput | null, options?: OptionsOf<ElectRequest>): Results["elect"];
   /** Returns a plan with its starting state as JSON, so that `applyStep` can detect that it is stale. */
-  savePlan(plan: PlanInput): string;
+  savePlan(plan: PlanInput, options?: ExportOptions | null): string;
   /** Returns the records that publish or withdraw the cluster's pods and rules. */
   publishStep(options?: Short<OptionsOf<PublishStepRequest>>): PublishStep;
   /** Returns the requests that create a placement, or why it is rejected. */

@@ -11,14 +11,13 @@ use crate::{
     error::{Error, ErrorCode},
     sorted_map::SortedMap,
     sorting::OrderBy as _,
-    value::{ToJson as _, Value},
 };
 
 /// The field of a plan that holds its origin.
 pub(crate) const PLAN_ORIGIN: &str = "podstripeOrigin";
 const VERSION: u8 = 1;
 /// The start of an origin that has an error. That comes first, so that no other origin has to be parsed to tell.
-const ERROR: &str = r#"{"error":"#;
+const ERROR: &str = r#"{"error":""#;
 /// An origin that remembers nothing else.
 const EMPTY: &str = r#"{"version":1,"from":[]}"#;
 
@@ -105,19 +104,27 @@ impl PlanOrigin {
     /// Returns an origin that also has the first error of its result, which keeps the plan from being exported.
     pub(crate) fn with_error(origin: Option<&Self>, error: &str) -> Self {
         let rest = origin.map_or(EMPTY, |it| &it.0).get(1..).unwrap_or_default();
-        Self(format!("{ERROR}{},{rest}", error.to_json()))
+        // Without escapes, `podstripe/place` needs no parser to read it.
+        let error = error.replace('"', "'").replace(|it: char| it == '\\' || it.is_control(), " ");
+        Self(format!("{ERROR}{error}\",{rest}"))
+    }
+
+    /// Returns the error in the text of an origin, and the fields after it.
+    pub(crate) fn split_error(text: &str) -> Option<(&str, &str)> {
+        let rest = text.strip_prefix(ERROR)?;
+        let end = rest.bytes().position(|it| it == b'"')?;
+        rest.get(..end).zip(rest.get(end + 2..))
     }
 
     /// Returns the error, if there is one.
-    pub(crate) fn error(&self) -> Option<String> {
-        let stored = self.0.starts_with(ERROR).then(|| Value::from_json(PLAN_ORIGIN, &self.0).ok())??;
-        stored.text_at("error").map(Into::into)
+    pub(crate) fn error(&self) -> Option<&str> {
+        Self::split_error(&self.0).map(|(error, _)| error)
     }
 
     /// Returns the origin without its error, or `None` if nothing else is left.
     pub(crate) fn without_error(self) -> Option<Self> {
-        let Some(error) = self.error() else { return Some(self) };
-        let rest = format!("{{{}", self.0.get(ERROR.len() + error.to_json().len() + 1..)?);
+        let Some((_, rest)) = Self::split_error(&self.0) else { return Some(self) };
+        let rest = format!("{{{rest}");
         (rest != EMPTY).then_some(Self(rest))
     }
 

@@ -78,7 +78,7 @@ test("a page that has initialised podstripe downloads no other module", async (c
   await click(page);
   await shows(FAILURE);
   await element.evaluate((own) => {
-    const assignment = window.cluster.changeReplicationFactor(2);
+    const assignment = window.cluster.changeReplicationFactor(2, { topics: ["orders"] });
     Object.assign(own, { brokers: window.cluster, assignment, broken: [] });
   });
   await shows(/^Topic orders has all of the plan's 20 moves: 20 replicas leave/);

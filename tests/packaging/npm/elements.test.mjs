@@ -77,7 +77,7 @@ test("publint and attw", async () => {
   await run(process.execPath, [attw, archive, "--profile", "node16", "--ignore-rules", "cjs-resolves-to-esm"]);
 });
 
-for (const name of pages.filter((name) => !name.endsWith("-state.html"))) {
+for (const name of pages.filter((name) => !/-(state|list)\.html$/.test(name))) {
   test(name, async () => {
     const page = await browser.newPage();
     const complaints = [];

@@ -65,7 +65,7 @@ impl Options for SavedPlan {
         match field.value() {
             _ if reading.object.flag_or("allowErrors", false)? => {}
             Value::Text(text) => check_export_of_text(text, &|_| true)?,
-            result => refuse_error(error_in(result).as_deref())?,
+            result => refuse_error(error_in(result))?,
         }
         Ok(saved)
     }
@@ -78,7 +78,7 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without topics or for an invalid plan; `UNKNOWN_TOPIC_OR_PARTITION`;
     /// `EXPORT_REFUSED` for a plan with an error.
     pub fn save_plan(&self, plan: &Plan) -> Result<String, Error> {
-        refuse_error(plan.origin.as_ref().and_then(PlanOrigin::error).as_deref())?;
+        refuse_error(plan.origin.as_ref().and_then(PlanOrigin::error))?;
         Ok(self.with_starting_state(SavedPlan::new(plan.clone())?)?.to_json())
     }
 
@@ -87,7 +87,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns the errors of [`save_plan`](Self::save_plan) and [`SavedPlan::with_details`].
     pub fn save_plan_with(&self, plan: &Plan, details: &PlacementDetails) -> Result<String, Error> {
-        refuse_error(plan.origin.as_ref().and_then(PlanOrigin::error).as_deref())?;
+        refuse_error(plan.origin.as_ref().and_then(PlanOrigin::error))?;
         let plan = if details.is_creation {
             SavedPlan::creating(plan.clone())
         } else {

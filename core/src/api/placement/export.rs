@@ -93,7 +93,7 @@ fn exported(result: &Value, options: &Value, keeps_configs: &dyn Fn(&str) -> boo
 
 /// Rejects the export of plain data that has an error, or configs that the format does not keep.
 pub(crate) fn check_export(result: &Value, keeps_configs: &dyn Fn(&str) -> bool) -> Result<(), Error> {
-    refuse_error(error_in(result).as_deref())?;
+    refuse_error(error_in(result))?;
     refuse_loss(&details_from(&Top::new("placement", result).field())?, keeps_configs)
 }
 

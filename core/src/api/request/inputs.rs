@@ -84,20 +84,17 @@ fn plan_in(result: &Value) -> &Value {
 }
 
 /// Returns the first error of a placement, of a planner's result, or of the plan of one.
-pub(crate) fn error_in(result: &Value) -> Option<String> {
+pub(crate) fn error_in(result: &Value) -> Option<&str> {
     let items = |name| if let Some(Value::List(items)) = result.at(name) { items.as_slice() } else { &[] };
     let origin = ORIGIN_KEYS.iter().find_map(|key| plan_in(result).text_at(key));
-    origin.and_then(|text| PlanOrigin(text.into()).error()).or_else(|| {
+    origin.and_then(PlanOrigin::split_error).map(|(error, _)| error).or_else(|| {
         let mut findings = items("findings").iter().chain(items("warnings"));
         let failed = || items("topics").iter().find_map(|topic| topic.at("error").filter(|it| !it.is_null()));
         let error = findings.find(|it| it.text_at("severity") == Some("error")).or_else(failed);
         // A stored result of 0.7 has no origin, and the bindings leave out its findings.
         let is_counted =
             result.at("counts").and_then(|counts| counts.at("error")).is_some_and(|it| !it.is_int(0));
-        error
-            .and_then(|it| it.text_at("message"))
-            .or(is_counted.then_some("see its findings"))
-            .map(Into::into)
+        error.and_then(|it| it.text_at("message")).or(is_counted.then_some("see its findings"))
     })
 }
 
@@ -105,7 +102,7 @@ pub(crate) fn error_in(result: &Value) -> Option<String> {
 pub(crate) fn check_not_withheld(result: &Field<'_>) -> Result<(), Error> {
     let value = result.value();
     let is_empty = matches!(plan_in(value).at("partitions"), Some(Value::List(rows)) if rows.is_empty());
-    let unreachable = || has_items(value.at("unreachable")).then(|| "its goal cannot be reached".into());
+    let unreachable = || has_items(value.at("unreachable")).then_some("its goal cannot be reached");
     if is_empty && let Some(error) = error_in(value).or_else(unreachable) {
         let what = format_args!("this result has no plan: {error}");
         return Err(result.error(ErrorCode::InvalidRequest, what));

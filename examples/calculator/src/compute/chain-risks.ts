@@ -10,7 +10,6 @@ import { obstaclesOfPod } from "./steps/canary.js";
 import { presentIn } from "./steps/moves.js";
 import type { Step } from "./steps/step.js";
 
-const KEYS_MOVE = "adding partitions changes the partition of existing keys, and cannot be undone";
 const MOVES_TWICE = "this may move data that an earlier change has moved; another order may copy more or less";
 const PUBLISHES = "the export publishes other pods or another rule, which then apply to every operator";
 
@@ -23,7 +22,6 @@ export function risksInChain(chain: Chain, step: Chain["steps"][number]): Risk[]
   if (change.kind === "canary" && change.exempt) warnings.push(...ofExemptions(chain.end, change.exempt));
   if (change.kind === "canary" && change.exempt && step.leaderCanary)
     warnings.push(...ofLeaderCanary(step.leaderCanary, change.exempt));
-  if (change.kind === "grow") warnings.push(KEYS_MOVE);
   if (change.kind === "add") warnings.push(...ofAddition(before, change));
   if (change.kind === "retire") warnings.push(...ofRetirement(before, chain.end, change), ...unlistedLogs(step));
   const risks = warnings.map((text): Risk => ({ kind: "warning", text }));

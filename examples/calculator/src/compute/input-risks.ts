@@ -20,7 +20,7 @@ export async function risksOfInputs(source: Source): Promise<Risk[]> {
   if (source.kind !== "loaded") return [];
   const { cluster, outdated } = await todayOf(source);
   const { inputs, notes } = await mergedInputsOf(source.inputs);
-  const risks = [...omissionsOf(cluster)];
+  const risks: Risk[] = [];
   if (source.diskBytes !== null) risks.push({ kind: "info", text: DISKS_ASSUMED });
   if (isRedacted(source)) risks.push({ kind: "info", text: REDACTED });
   const warn = (text: string): void => void risks.push({ kind: "warning", text });
@@ -35,7 +35,7 @@ export async function risksOfInputs(source: Source): Promise<Risk[]> {
     if (input.error) warn(`${name} is ignored: ${input.error.message}`);
     for (const { code, message } of input.notes) if (DOUBTS.includes(code)) warn(`${name}: ${message}`);
   }
-  return risks;
+  return [...risks, ...omissionsOf(cluster)];
 }
 
 /**

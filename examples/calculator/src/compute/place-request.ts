@@ -8,6 +8,8 @@ export const placeRequestOf = (design: Design, brokers: readonly Broker[], canar
   canary,
   seed: design.seed,
   spread: design.spread,
+  // A design may have no racks.
+  requireRacks: false,
 });
 
 /** Returns the brokers with exactly `members` in the pod. The others keep any other pod that they have. */

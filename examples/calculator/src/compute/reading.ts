@@ -54,7 +54,11 @@ const MOST_ROWS = 50_000;
 export async function reducedInput(input: Input, merged: Merged): Promise<Input> {
   const [{ what = null, notes = [] } = {}] = merged.inputs;
   const text = await textOfString(factsOf(await contentOf(input.text), merged), input.name);
-  return { ...input, text, read: { what: what ?? "", notes: withoutIgnored(notes) } };
+  return {
+    ...input,
+    text,
+    read: { what: what ?? "", notes: withoutIgnored(notes).map(({ code, message }) => ({ code, message })) },
+  };
 }
 
 /** Returns the plan in a text from any tool. Rejects if there is none. */

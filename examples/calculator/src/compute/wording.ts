@@ -33,10 +33,8 @@ const PHRASES: readonly (readonly [written: string | RegExp, shown: string])[] =
   ["set exempt.internal if", "keep Kafka's internal topics out of the pod if"],
   ["add it to the option retiring and", "retire it and"],
   [/give its voters \(voters: .*?\) or the output/g, "load the output"],
-  [
-    "list new ones in newBrokers, and drained ones in the option retiring",
-    'select a drained one too, or add the change "Rebalance" first to use a new one',
-  ],
+  ["list new ones in newBrokers", 'use new ones with the change "Rebalance" first'],
+  ["drained ones in the option retiring", "select drained ones too"],
   ["give a canary interval of 0", "add the text canary-interval = 0 as an input"],
   ["or set allowFewerReplicas", "or pass --allow-fewer-replicas"],
   ["a planned broker with addBrokers", 'it with "Add brokers" in an earlier change'],
