@@ -94,9 +94,15 @@ impl Finding {
     setter!(const fn with_partition, partition: Some(i32));
 }
 
-/// Returns the errors and warnings among these findings.
+/// Returns the errors among these findings, and then the warnings.
 pub(crate) fn problems(findings: &[Finding]) -> Vec<Finding> {
-    findings.iter().filter(|it| it.is_problem()).cloned().collect()
+    let mut problems = Vec::new();
+    for severity in [Severity::Error, Severity::Warning] {
+        for finding in findings.iter().filter(|it| it.severity == severity) {
+            problems.push(finding.clone());
+        }
+    }
+    problems
 }
 
 /// Removes the notes that cast doubt on a result, which belong with its findings.

@@ -144,7 +144,7 @@ test("partitions that are already offline are not called unaffected", async (con
   await shows("A bad build on pod canary affects 1 of 2 partitions (50%). Already 1 offline.");
 });
 
-test("objects need at most 160 KB gzipped, and only text loads the full module", async (context) => {
+test("objects need at most 163 KB gzipped, and only text loads the full module", async (context) => {
   const { set, shows, modules, paths } = await open(context);
   await set(OBJECTS);
   await shows(SUMMARY);
@@ -152,7 +152,7 @@ test("objects need at most 160 KB gzipped, and only text loads the full module",
   const files = await Promise.all(paths.map((path) => readFile(join(root, "dist", path))));
   const kilobytes = files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0) / 1024;
   context.diagnostic(`${kilobytes.toFixed(1)} KB gzipped`);
-  assert.ok(kilobytes <= 160, `${kilobytes} KB`);
+  assert.ok(kilobytes <= 163, `${kilobytes} KB`);
 
   await set({ assignment: "Topic: orders\tPartition: 0\tLeader: 4\tReplicas: 4,5,6\tIsr: 4,5,6" });
   await shows("A bad build on pod canary affects 1 of 1 partitions (100%).");

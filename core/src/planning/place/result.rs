@@ -13,7 +13,7 @@ use crate::{
     analysis::{BrokerIndex, BrokerLoad},
     cluster::{BrokerId, Cluster},
     error::Error,
-    findings::{Counts, Finding, problems},
+    findings::{Finding, problems},
     formats::{self, check_whole, one_topic, placed_client_call},
     placement::{Eligibility, EligibleSet, IsolationRules, Spread},
     planning::export::{refuse_error, refuse_loss},
@@ -113,9 +113,8 @@ impl Placement {
         rules: &IsolationRules,
         eligibility: &Eligibility<'_>,
         topics: Vec<TopicAnswer>,
-        mut findings: Vec<Finding>,
+        findings: Vec<Finding>,
     ) -> Self {
-        Counts::ordered(&mut findings);
         Self {
             seed: None,
             algorithm: request.algorithm,
