@@ -105,8 +105,8 @@ def test_no_rule_is_broken_and_no_rack_is_lost_on_uneven_and_degraded_clusters()
 @pytest.mark.parametrize(
     ("states", "facts", "code"),
     [
-        ({"fenced": [3]}, {}, "UNAVAILABLE_BROKERS_LISTED"),
-        ({"inControlledShutdown": [3]}, {}, "UNAVAILABLE_BROKERS_LISTED"),
+        ({"fenced": [3]}, {}, "UNAVAILABLE_BROKER"),
+        ({"inControlledShutdown": [3]}, {}, "UNAVAILABLE_BROKER"),
         ({}, {"used": {3: 910 * GB}}, "DISK_NEARLY_FULL"),
     ],
 )

@@ -261,7 +261,7 @@ def test_the_order_of_the_input_does_not_matter(name: str, clusters: int) -> Non
         asked = cluster.asked()
         draw.shuffle(asked["brokers"])
         draw.shuffle(asked["current"][0]["partitions"])
-        again = GOALS[name].call(**asked, **GOALS[name].options, partial=True)
+        again = GOALS[name].call(**asked, **GOALS[name].options, partial=True, new_brokers=cluster.empty())
         assert plan == {row.partition: tuple(row.replicas) for row in again.plan.partitions}
 
 

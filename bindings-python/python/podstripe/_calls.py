@@ -695,7 +695,7 @@ def change_replication_factor(
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]
-    >>> change_replication_factor(brokers, current, 2).plan.partitions[0].replicas
+    >>> change_replication_factor(brokers, current, 2, new_brokers=[2, 3]).plan.partitions[0].replicas
     (1, 3)
     """
     result: Reassigned = call("changeReplicationFactor", locals())

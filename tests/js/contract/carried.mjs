@@ -113,7 +113,7 @@ export function carried(api) {
       const placed = cluster.place(topics, { seed: 1 });
       const bare = api.place({ brokers, topics, canary, seed: 1 });
       same(placed, { ...placed, ...bare, verdict: bare.verdict, findings: bare.findings });
-      same(api.place({ brokers, topics: [{ ...topics[0], partitions: 0 }] }).findings[0].code, "CREATION_REJECTED");
+      same(api.place({ brokers, topics: [{ ...topics[0], partitions: 0 }] }).findings[0].code, "EMPTY_TOPIC");
       same(cluster.validate(placed).counts.error, 0);
       same(
         cluster.after(placed).topics.map(({ name }) => name),
