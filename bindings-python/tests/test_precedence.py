@@ -200,7 +200,7 @@ def test_a_result_without_a_plan_is_not_a_plan():
     withheld = cluster.drain(broker_ids=[5])
     assert withheld.unreachable
     for use in (cluster.after, cluster.impact):
-        with pytest.raises(PlacementError, match="has no plan: .*cannot reach the goal"):
+        with pytest.raises(PlacementError, match=r"has no plan: .*cannot reach the goal"):
             use(withheld)
 
 

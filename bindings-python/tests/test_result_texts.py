@@ -63,7 +63,7 @@ def test_a_plan_without_moves_is_read_back():
 
 def test_a_withheld_plan_is_still_an_error():
     withheld = CLUSTER.drain([1, 2, 3, 4])
-    with pytest.raises(PlacementError, match="has no plan: .*cannot reach the goal"):
+    with pytest.raises(PlacementError, match=r"has no plan: .*cannot reach the goal"):
         CLUSTER.after(withheld.to_json())
 
 

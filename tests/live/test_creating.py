@@ -117,8 +117,8 @@ def test_a_file_is_the_desired_state(shell, admin):
     def write(declared):
         (shell.folder / "topics.json").write_text(json.dumps(declared))
 
-    def planned():
-        return {it["name"]: len(it["replicas"]) for it in shell.json(PLACE)["topics"]}
+    def planned(status=0):
+        return {it["name"]: len(it["replicas"]) for it in shell.json(PLACE, status=status)["topics"]}
 
     shell(f"podstripe publish {AT} {RULE} --yes")
     (shell.folder / "pods.json").unlink()
@@ -152,8 +152,8 @@ def test_a_file_is_the_desired_state(shell, admin):
         declared[2]["partitions"], declared[3]["configs"] = 10, {"retention.ms": 5}
         # One step creates 200 topics, so the run is interrupted between two steps.
         write([*declared, *({"name": f"u{at:03}", "partitions": 1, "replicas": 1} for at in range(210))])
-        assert "topic t3: retention.ms is 1000003 instead of 5" in shell(PLACE)
-        assert {name: count for name, count in planned().items() if name[0] == "t"} == {"t2": 9}
+        assert "topic t3: retention.ms is 1000003 instead of 5" in shell(PLACE, status=1)
+        assert {name: count for name, count in planned(status=1).items() if name[0] == "t"} == {"t2": 9}
 
         def interrupt(step):
             if step.progress.done > 200:
@@ -164,7 +164,7 @@ def test_a_file_is_the_desired_state(shell, admin):
         until("the first topics are shown", lambda: "u000" in admin.list_topics())
         assert "u209" not in admin.list_topics()
         assert "done" in shell(APPLY)
-        assert planned() == {} and pods_of(shell, "t2") == ["stable"] * 9 + ["canary"]
+        assert planned(status=1) == {} and pods_of(shell, "t2") == ["stable"] * 9 + ["canary"]
     finally:
         delete_many(shell, admin, [name for name in admin.list_topics() if name[0] in "tu"])
 

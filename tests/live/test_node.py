@@ -152,8 +152,9 @@ def test_create_follows_the_published_rule_and_reports_each_topic(shell, client)
     assert pods_of(shell, "a") == [list(PODS)[at % 10 == 9] for at in range(30)]
 
     if client == KAFKAJS:
-        _, unread = run(["place", {"topics": [topic("blind")]}], ["create"], consumer=False)
-        assert unread["thrown"]["code"] == "RULE_UNKNOWN" and "blind" not in topics(shell)
+        blind = ["place", {"topics": [topic("blind")]}]
+        unread = run(blind, ["create", {"placement": run(blind)[0]}], consumer=False)
+        assert [it["thrown"]["code"] for it in unread] == ["RULE_UNKNOWN"] * 2 and "blind" not in topics(shell)
 
 
 def test_create_uses_a_topics_own_lists(shell):

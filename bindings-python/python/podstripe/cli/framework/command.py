@@ -250,8 +250,8 @@ def _show(run: Run, result: Result, all_rows: bool) -> None:
         return
     remarks, shown = result.remarks, result.causes if result.remarks else ()
     if run.format == "--json":
-        shown = getattr(result.answer, "warnings", ())
-        remarks = warning_lines(shown, is_brief=True)
+        warnings: Sequence[Finding] = getattr(result.answer, "warnings", ())
+        remarks, shown = warning_lines(warnings, is_brief=True), warnings
     try:
         _write_format(run, result)
     finally:
