@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ... import Cluster, ExistingTopic, Exposure, Finding, Placement, TopicPlacement
-from ..._summary import few_per_code
 from ..layout.grid import Column, counted
 from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
-from ..layout.remarks import write_warnings
+from ..layout.remarks import warning_lines, write_warnings
 from ..layout.summary import Fact, write_summary, write_title
 from ..layout.window import FEWEST_ROWS, Window, window_of
 from .sections.broker_table import FRAME_LINES, load_changes, write_brokers
@@ -52,7 +51,7 @@ def write_placement(
         page.lines([BLANK])
         write_summary(page, _facts(cluster, placement, detailed), is_marked=True)
     write_warnings(page, placement.warnings)
-    for line in few_per_code((it.severity, it.code, it.message) for it in infos_of(placement)):
+    for line in warning_lines(infos_of(placement), is_brief=True):
         page.paragraph(line)
     if any(topic.partition_bytes for topic in topics):
         write_not_checked(page, placement.not_checked)
