@@ -271,8 +271,8 @@ export interface BatchesRequest {
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
   /**
-   * The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100
-   * an error.
+   * The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the plan relieves a
+   * fuller disk.
    */
   maxDiskPercent?: number | null;
   /** The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s. */
@@ -697,13 +697,16 @@ export interface GenerateRequest {
   kafkaVersion?: string | null;
   /** Topic names, or the contents of a topics-to-move file. Defaults to all topics. */
   topicsToMove?: readonly string[] | string | null;
-  /** The brokers to place on, as ids or a `--broker-list` string. Defaults to all available brokers. */
+  /**
+   * The brokers to place on, as ids or a `--broker-list` string. Defaults to those that are available and not
+   * drained.
+   */
   brokerIds?: readonly number[] | string | null;
   /** Overrides each topic's replication factor. */
   replicationFactor?: number | null;
   /**
-   * The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100
-   * an error.
+   * The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves, unless they relieve a
+   * fuller disk.
    */
   maxDiskPercent?: number | null;
   /** The seed, which the result includes. Python and JavaScript draw one by default. */
@@ -788,8 +791,8 @@ export interface ImpactRequest {
   /** Whether to model passing the plan to `kafka-reassign-partitions --cancel`. */
   cancel?: boolean | null;
   /**
-   * The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100
-   * an error.
+   * The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the plan relieves a
+   * fuller disk.
    */
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
@@ -1220,8 +1223,8 @@ export interface ReassignRequest {
   /** Whether unknown racks are an error. Defaults to true. */
   requireRacks?: boolean | null;
   /**
-   * The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100
-   * an error.
+   * The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves, unless they relieve a
+   * fuller disk.
    */
   maxDiskPercent?: number | null;
   /** Whether `rebalance` also copies partitions above the median size to spread their topics. */
@@ -1536,8 +1539,8 @@ export interface ValidateRequest {
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
   /**
-   * The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100
-   * an error.
+   * The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves, unless they relieve a
+   * fuller disk.
    */
   maxDiskPercent?: number | null;
   /** Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of `place`. */

@@ -496,6 +496,8 @@ export interface Settings {
   demoted?: number[];
   /** The brokers that `addBrokers` has added, so that planners use them without asking. */
   newBrokers?: number[];
+  /** Whether the brokers have pods, and the caller has said that no rule applies to them. */
+  noRule?: boolean;
 }
 /** An isolation rule, in the form that `rules` accepts. */
 export interface IsolationRule {

@@ -88,6 +88,13 @@ def some_rules(seed):
     return [[], [first], [first, second[0]], [first, second[1]]][seed % 4]
 
 
+# A what-if may break a rule, or take a risk that `apply` accepts with an option.
+SHOWN_BY_REPORTS = {
+    *("ISOLATION_BROKEN", "RULE_IGNORED", "DISK_NEARLY_FULL", "DRAINED_BROKER", "MOVE_BLOCKS_WRITES", "MOVE_UNSAFE"),
+    *("OBSERVERS_LOST", "RACKS_NARROW", "REDUNDANCY_REDUCED", "SUSPECT_BROKER"),
+}
+
+
 def first_error(cluster, plan):
     # `after` checks the partitions in sorted order.
     rows = sorted(plan["partitions"], key=lambda row: (row["topic"], row["partition"]))
@@ -96,7 +103,7 @@ def first_error(cluster, plan):
     except PlacementError as error:
         return error.code, None
     for finding in findings:
-        if finding.severity == "error" and finding.code not in ("ISOLATION_BROKEN", "RULE_IGNORED"):
+        if finding.severity == "error" and finding.code not in SHOWN_BY_REPORTS:
             return finding.code, f"this cluster assumes a change with the error {finding.code}: {finding.message}"
     return None, None
 

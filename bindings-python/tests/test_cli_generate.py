@@ -94,7 +94,7 @@ def test_canary_partitions_stay_in_their_pod(tmp_path: Path) -> None:
     assert "ISOLATION_BROKEN" not in checked
     assert checked.startswith("findings: 1 warning (broker 30 has no pod, so it belongs to every pod)\n")
     assert "PODLESS_BROKER" in checked and "POD_DEPENDENCY" in checked
-    without = podstripe("generate", *cluster[:-4], "--seed", 1, "--reassignment-json")
+    without = podstripe("generate", *cluster[:-4], "--seed", 1, "--reassignment-json", "--allow-errors")
     assert "PODS_WITHOUT_RULE" in without.err
     assert "ISOLATION_BROKEN" in podstripe("validate", "-", *cluster, stdin=without.out).out
 

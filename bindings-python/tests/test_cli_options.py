@@ -24,7 +24,7 @@ FILES = ("--brokers", "brokers.json", "--current", "current.json")
 def cluster(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("brokers.json").write_text(json.dumps([{"id": it.id, "rack": it.rack, "pod": it.pod} for it in BROKERS]))
-    placement = place(BROKERS, [{"name": "t", "partitions": 24, "replication_factor": 2}], seed=1)
+    placement = place(BROKERS, [{"name": "t", "partitions": 24, "replication_factor": 2}], seed=1, canary={"interval": 0})
     Path("current.json").write_text(placement.to_reassignment_json())
 
 

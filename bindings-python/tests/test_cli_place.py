@@ -182,7 +182,7 @@ def test_an_interval_alone_uses_the_core_s_pod() -> None:
 def test_no_canary_option_no_rule() -> None:
     ended = podstripe(*KIP_TOPIC, "--partitions", 20)
     assert ended.code == 1
-    assert "*" not in ended.out and ended.out.count("warning") == ended.out.count("warning PODS_WITHOUT_RULE") == 1
+    assert "*" not in ended.out and "warning" not in ended.out and ended.out.count("error PODS_WITHOUT_RULE") == 1
 
 
 def test_the_share_with_replicas_in_the_pod_is_shown_if_it_is_another() -> None:

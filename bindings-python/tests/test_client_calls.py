@@ -13,12 +13,12 @@ from podstripe import InvalidRequestError, Placement, Topic, TopicPartition, pla
 
 @pytest.fixture
 def created(kip_brokers: list[podstripe.Broker]) -> Placement:
-    return place(kip_brokers, [Topic("orders", 3, 2), Topic("1", 1, 3)], seed=1)
+    return place(kip_brokers, [Topic("orders", 3, 2), Topic("1", 1, 3)], seed=1, canary={"interval": 0})
 
 
 @pytest.fixture
 def grown(kip_brokers: list[podstripe.Broker]) -> Placement:
-    return place(kip_brokers, [Topic("orders", 2, 2, start_partition=7)], seed=1)
+    return place(kip_brokers, [Topic("orders", 2, 2, start_partition=7)], seed=1, canary={"interval": 0})
 
 
 def imported(name: str) -> Any:

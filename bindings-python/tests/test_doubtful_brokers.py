@@ -60,10 +60,10 @@ def test_a_doubtful_broker_gets_no_replica_while_its_rack_has_another(doubt):
     ("doubt", "code"),
     [("too full", "DISK_NEARLY_FULL"), ("looks stopped", "UNAVAILABLE_BROKER"), ("suspect", "SUSPECT_BROKER")],
 )
-def test_the_last_broker_of_a_rack_is_used_with_a_warning(doubt, code):
+def test_the_last_broker_of_a_rack_is_used_with_a_finding(doubt, code):
     topics = stock("abcabc", [6] * 2, size=1000)
     planned = doubting(4, doubt, "abcabc", topics).drain(1)
-    assert receivers(planned) == {4} and codes(planned)[code] == "warning"
+    assert receivers(planned) == {4} and codes(planned)[code] == ("error" if doubt == "too full" else "warning")
 
 
 def test_a_lower_factor_removes_the_replicas_of_a_suspect_first():

@@ -44,7 +44,7 @@ def test_a_listing_without_an_internal_topic_or_many_others_is_filtered(unlisted
         [rows] = (it["partitions"] for it in broker["logDirs"])
         rows[:] = [it for it in rows if not it["partition"].startswith("deleted")]
         rows += [rows[0] | {"partition": f"{name}-0"} for name in unlisted]
-    assert severities(load(BROKERS, DESCRIBE, log_dirs=logs).drain([3]))["PARTIAL_VIEW"] == "warning"
+    assert severities(load(BROKERS, DESCRIBE, log_dirs=logs).drain([3]))["PARTIAL_VIEW"] == "error"
 
 
 @pytest.mark.parametrize(
@@ -90,5 +90,5 @@ def test_a_filtered_listing_stays_partial_when_topics_are_added():
     # Two unlisted topics among this many would pass for the leftovers of deletions.
     grown = cluster.after(cluster.place([Topic(f"new-{i}", 1, 3) for i in range(30)], seed=1))
     for each in (cluster, grown, load(grown.to_json())):
-        assert severities(each.drain([3]))["PARTIAL_VIEW"] == "warning"
+        assert severities(each.drain([3]))["PARTIAL_VIEW"] == "error"
     assert not any(name in grown.to_json(redact=True) for name in ("secret", "deleted"))

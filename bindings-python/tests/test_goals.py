@@ -119,13 +119,14 @@ def test_a_new_topic_uses_a_retiring_broker_only_if_the_others_are_too_few():
     assert apply_step(marked, 0, plan=needed, first=True).status == "confirm"
 
 
-def test_place_leaves_out_a_demoted_broker_and_generate_keeps_kafkas_assignment():
+def test_place_leaves_out_a_demoted_broker_and_generate_a_retiring_one():
     asked = [Topic("new", 30, 3)]
     placed = load(stock(), demoted=[2]).place(asked, seed=1)
     assert placed.topics == stock().place(asked, seed=1, exclude_brokers=[2]).topics
     assert 2 not in held(placed) and codes(placed)["UNUSABLE_BROKERS"] == "info"
     drained = stock().after(stock().drain([1]))
-    assert codes(drained.generate(seed=1))["DRAINED_BROKER"] == "warning"
+    listed = drained.generate(seed=1, broker_ids=[it.id for it in drained.brokers])
+    assert codes(listed)["DRAINED_BROKER"] == "error" and "DRAINED_BROKER" not in codes(drained.generate(seed=1))
 
 
 def test_fill_and_the_rollback_return_a_broker_to_service():

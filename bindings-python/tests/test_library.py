@@ -98,11 +98,11 @@ def test_every_plan_writes_the_file_of_kafka_s_tool() -> None:
     plan = podstripe.parse(text).plan
     assert plan is not None and plan.to_reassignment_json() == text
     assert podstripe.parse(plan.to_json()).plan == plan
-    generated = podstripe.generate(BROKERS, placed(), seed=2)
+    generated = podstripe.generate(BROKERS, placed(), seed=2, canary={"interval": 0})
     assert generated.to_reassignment_json() == podstripe.convert(
-        podstripe.generate_text(BROKERS, placed(), seed=2), "reassignment", half="proposed"
+        podstripe.generate_text(BROKERS, placed(), seed=2, canary={"interval": 0}), "reassignment", half="proposed"
     )
-    moved = podstripe.drain(BROKERS, placed(), broker_ids=[1], partial=True)
+    moved = podstripe.drain(BROKERS, placed(), broker_ids=[1], partial=True, canary={"interval": 0})
     for answer in (moved, podstripe.rollback(placed(), moved), podstripe.batches(placed(), moved).batches[0]):
         written = answer.to_reassignment_json()
         assert podstripe.diff(written, answer.plan.to_json()).summary.unchanged == len(answer.plan.partitions)

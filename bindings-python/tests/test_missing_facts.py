@@ -54,7 +54,8 @@ def test_a_listing_is_partial_until_all_its_pages_are_given():
     for inputs in ([first], [second], [first, first], [json.dumps(first)], [parse(json.dumps(first))]):
         cluster = load(BROKERS, *inputs, min_insync_replicas=2)
         for loaded in (cluster, load(cluster.to_json())):
-            for result in (loaded.drain(1), loaded.rebalance(), loaded.audit()):
+            assert codes(loaded.drain(1))["PARTIAL_VIEW"] == "error"
+            for result in (loaded.rebalance(), loaded.audit()):
                 assert codes(result)["PARTIAL_VIEW"] == "warning"
     for inputs in ([first, second], [second, first], [page(TOPICS, 1)]):
         assert load(BROKERS, *inputs, min_insync_replicas=2).drain(1).verdict == "fine"
@@ -106,7 +107,8 @@ def test_the_export_of_a_result_with_an_error_needs_consent(export):
         with pytest.raises(ExportRefusedError, match=r"because of an error \(.*(canry|wide).*allow_errors"):
             export(result)
         assert export(result, allow_errors=True)
-    assert export(cluster.drain(1)) and export(cluster.place(topics))
+    no_rule = Canary("canary", 0)
+    assert export(cluster.drain(1, canary=no_rule)) and export(cluster.place(topics, canary=no_rule))
 
 
 def test_saving_a_result_with_an_error_needs_consent():

@@ -24,7 +24,7 @@ def test_print_shows_the_overview():
 
 
 def test_the_overview_has_the_placers_warnings():
-    assert "several pods and no canary" in str(place(BROKERS, Topic("orders", 6, 3)))
+    assert "several pods and no rule" in str(place(BROKERS, Topic("orders", 6, 3)))
 
 
 def test_the_overview_of_many_failures_is_short():

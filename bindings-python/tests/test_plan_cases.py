@@ -70,7 +70,7 @@ def test_findings_carry_their_advice_if_only_the_plan_is_printed():
     [cause] = podstripe.drain(**case(5), broker_ids=[3], topics=topics(5)).causes
     named = " ".join(f"--topic {name}" for name in topics(5))
     line = command(5, f"drain --broker-list 3 {named} --reassignment-json").stderr.splitlines()[0]
-    assert line.startswith("podstripe: warning RACKS_NARROW: ") and line.endswith(f"; {cause.advice}")
+    assert line.startswith("podstripe: error RACKS_NARROW: ") and line.endswith(f"; {cause.advice}")
 
 
 @pytest.mark.parametrize(

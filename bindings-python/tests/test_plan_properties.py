@@ -16,7 +16,7 @@ SEEDS = range(int(os.environ.get("PLAN_SEEDS", 4)))
 GB = 10**9
 NEW, LOST = [0, 1], 2
 PLANNERS = {
-    "isolate": (podstripe.isolate, {}),
+    "isolate": (podstripe.isolate, {"new_brokers": NEW}),
     "drain": (podstripe.drain, {"broker_ids": [3], "new_brokers": NEW}),
     "fill": (podstripe.fill, {"broker_ids": NEW}),
     "fix": (podstripe.fix, {"new_brokers": NEW}),
@@ -25,7 +25,7 @@ PLANNERS = {
         podstripe.change_replication_factor,
         {"replication_factor": 2, "allow_fewer_replicas": True, "new_brokers": NEW},
     ),
-    "rebalance": (podstripe.rebalance, {}),
+    "rebalance": (podstripe.rebalance, {"new_brokers": NEW}),
     "leaders": (podstripe.balance_leaders, {}),
 }
 every_planner = pytest.mark.parametrize("planner", PLANNERS)

@@ -76,7 +76,7 @@ def test_a_lower_replication_factor_is_not_advised_while_it_would_lose_a_rack(la
     cluster = cluster_of("abcabc", {"t": [([1, 2, 3, 4], MB), ([4, 5, 6], MB), ([2, 3, 1], MB)]})
     cluster = edited(cluster, lambda it: it["topics"][0]["partitions"][0]["isr"].remove(lagging))
     mixed = cause(cluster.audit(), "REPLICATION_FACTOR")
-    assert (mixed.remedy is not None, "would lose a rack" in mixed.message) == (is_advised, not is_advised)
+    assert (mixed.remedy is not None, "in 2 racks" in mixed.message) == (is_advised, not is_advised)
     planned = cluster.change_replication_factor(3, topics=["t"])
     assert (apply_step(cluster, 0, plan=planned, first=True).status == "confirm") == is_advised
 

@@ -83,10 +83,10 @@ def test_audit_warns_and_planners_give_a_suspect_no_leaders(is_saved):
     assert not findings(load(stock(), MARKED).audit())
 
 
-def test_a_plan_that_lets_a_suspect_lead_is_a_warning():
+def test_a_plan_that_lets_a_suspect_lead_is_an_error():
     plan = {"partitions": [{"topic": "t", "partition": 0, "replicas": [3, 1, 2]}]}
     cluster = load(stock(), SUSPECTED)
-    assert findings(cluster.validate(plan)) == [("warning", (3,))]
+    assert findings(cluster.validate(plan)) == [("error", (3,))]
     placed = cluster.place([Topic("new", 18, 3)], seed=1)
     assert {id for replicas in placed.topics["new"].replicas for id in replicas} == set(range(4, 10))
     assert [(it.code, it.brokers) for it in placed.findings] == [

@@ -294,7 +294,7 @@ def test_version_3_is_written_only_with_something_to_carry():
         1,
         1,
         1,
-        3,
+        6,
     ]
     assert [version(STOCK, rack_aware=False), version(STOCK, min_insync_replicas=2)] == [3, 3]
 

@@ -1,3 +1,5 @@
+import { PlacementError } from "./error.js";
+
 export const isMissing = (value) => value === null || value === undefined;
 
 /**
@@ -66,6 +68,25 @@ export function withClusterRules(request) {
   if (!Object.is(whole, brokers)) return withFields(request, { brokers: whole });
   const hasFacts = Array.isArray(inputs) && inputs.some((input) => !Object.is(withFacts(input), input));
   return hasFacts ? withFields(request, { inputs: inputs.map(withFacts) }) : request;
+}
+
+/**
+ * Like `withClusterRules`, for Kafka's bare placer. It takes only the rules, so it must not get the brokers of a cluster
+ * whose rule is unknown, or that has brokers to avoid.
+ */
+export function withPlainRules(request) {
+  const facts = storedField(request, "brokers")?.[FACTS]?.();
+  if (!facts) return request;
+  const { rules = [], noRule, retiring, demoted, published = {} } = facts.settings ?? {};
+  const hasRule = ["canary", "rules"].some((key) => !isMissing(storedField(request, key)));
+  const hasMarks = [retiring, demoted, published.drained, published.demoted, published.suspects].some((it) => it?.length);
+  if (hasMarks || (!hasRule && facts.notes.some(({ code }) => code === "RULE_UNKNOWN"))) {
+    const message =
+      "brokers: their cluster has brokers to avoid, or an unread rule, and podstripe/place would ignore that; use the " +
+      "cluster's method place";
+    throw new PlacementError({ code: "INVALID_REQUEST", message, field: "brokers" });
+  }
+  return hasRule ? request : withFields(request, noRule ? { canary: { interval: 0 } } : { rules });
 }
 
 /** Returns whether an object shows nothing of what it holds, as a promise, a file or one with private fields does. */

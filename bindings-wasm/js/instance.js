@@ -1,5 +1,5 @@
 import { bind } from "./api.js";
-import { inertCopy, plainArgumentsText } from "./arguments.js";
+import { inertCopy } from "./arguments.js";
 import { PlacementError } from "./error.js";
 
 /** What runs the calls: this package always runs WebAssembly. */
@@ -20,7 +20,7 @@ function unusable(failure, wanted) {
 }
 
 /** A .wasm by the glue that was made for it: made ready once, and its functions. */
-export function instance(glue, { takesClusters = true } = {}) {
+export function instance(glue, conversions = {}) {
   let ready = false;
 
   /** Makes the engine ready from bytes or a compiled module, at once. A second call does nothing. */
@@ -77,7 +77,7 @@ export function instance(glue, { takesClusters = true } = {}) {
         message: "podstripe is not ready: await init() (or call initSync with the .wasm) before any other function",
       });
     },
-    takesClusters ? CONVERT : { ...CONVERT, arguments: plainArgumentsText },
+    { ...CONVERT, ...conversions },
   );
   return { initSync, once, reserve, api };
 }

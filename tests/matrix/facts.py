@@ -42,6 +42,7 @@ FACTS = {
     "retiring": lambda it: settings(it).get("retiring") == [3],
     "demoted": lambda it: settings(it).get("demoted") == [2],
     "new broker": lambda it: settings(it).get("newBrokers") == [1],
+    "no rule": lambda it: settings(it).get("noRule") is True,
     "replicas": lambda it: sorted(second_partition(it).get("replicas", ())) == [4, 5, 6],
     "leader": lambda it: second_partition(it).get("leader") == 4,
     "isr": lambda it: sorted(second_partition(it).get("isr", ())) == [4, 5],
@@ -93,5 +94,6 @@ FIELDS = {
         "retiring": "retiring",
         "demoted": "demoted",
         "newBrokers": "new broker",
+        "noRule": "no rule",
     },
 }

@@ -148,6 +148,12 @@ SOURCES = {
         "brokers current groups voters",
         "snapshot",
     ),
+    "snapshot without a rule": Source(
+        json.dumps({"podstripeSnapshot": 6, "settings": {"noRule": True}, "brokers": json.loads(own_brokers())}),
+        "pod, no rule",
+        "brokers",
+        "snapshot",
+    ),
     "list-endpoints": text("list-endpoints.txt", "rack, fenced", "brokers", "list-endpoints"),
     "api-versions": text("api-versions.txt", "rack, fenced", "brokers", "api-versions"),
     "describe": text("describe.txt", f"{STATE}, topic id, min ISR, unread rule", "current", "describe"),

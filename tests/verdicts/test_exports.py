@@ -14,6 +14,7 @@ import podstripe
 from podstripe import Canary, PlacementError, Topic, load
 
 PACKAGES = Path(os.environ.get("PACKAGES", Path(__file__).parents[2] / "target/npm/node_modules"))
+PODS = {"canary": [1, 2, 3], "stable": list(range(4, 10))}
 NEW = {"name": "new", "partitions": 6, "replicationFactor": 3}
 PLACE = "place --topic new --partitions 6 --replication-factor 3"
 
@@ -43,6 +44,38 @@ def once_drained():
     return cluster.snapshot()
 
 
+def with_a_lone_rack():
+    return Healthy(4).snapshot()
+
+
+def with_one_replica():
+    def shrink(snapshot):
+        for row in snapshot["topics"][0]["partitions"]:
+            row.update(leader=1, replicas=[1], isr=[1])
+
+    return changed(shrink)
+
+
+def with_lost_rule():
+    """Returns an isolated cluster with its pods, and without its rule."""
+    cluster = Healthy(9)
+    ruled = load(cluster.snapshot(), pods=PODS, canary=Canary("canary", 10))
+    cluster.run(json.loads(ruled.isolate(internal_topics=True).to_reassignment_json()))
+    return load(cluster.snapshot(), pods=PODS).to_json()
+
+
+def with_retiring():
+    return load(healthy(), retiring=[1]).to_json()
+
+
+def without_internal_topics():
+    rows = Healthy(9).replicas["t0"]
+    ids = [",".join(map(str, row)) for row in rows]
+    lines = [f"Topic: t0\tPartitionCount: {len(rows)}\tReplicationFactor: 3\tConfigs: min.insync.replicas=2"]
+    lines += [f"\tTopic: t0\tPartition: {n}\tLeader: {it[0]}\tReplicas: {it}\tIsr: {it}" for n, it in enumerate(ids)]
+    return load(json.loads(healthy())["brokers"], "\n".join(lines)).to_json()
+
+
 # The cluster, the method and its arguments as in JavaScript, the command, and the code of the error.
 HARMS = {
     "a drain overfills a disk": (
@@ -51,6 +84,36 @@ HARMS = {
         "drain --broker-list 1,4",
         "DISK_FULL",
     ),
+    "a drain nearly fills a disk": (
+        lambda: Healthy(9, use=0.64).snapshot(),
+        ("drain", [[1]]),
+        "drain --broker-list 1",
+        "DISK_NEARLY_FULL",
+    ),
+    "a drain loses a rack": (with_a_lone_rack, ("drain", [[2]]), "drain --broker-list 2", "RACKS_NARROW"),
+    "a drain blocks writes": (with_one_replica, ("drain", [[1]]), "drain --broker-list 1", "MOVE_BLOCKS_WRITES"),
+    "a lower factor falls below min ISR": (
+        healthy,
+        ("changeReplicationFactor", [1, {"topics": ["t0"]}]),
+        "change-replication-factor --replication-factor 1 --topic t0",
+        "MOVE_UNSAFE",
+    ),
+    "a drain misses the internal topics": (
+        without_internal_topics,
+        ("drain", [[1]]),
+        "drain --broker-list 1",
+        "PARTIAL_VIEW",
+    ),
+    "a drain has pods and no rule": (with_lost_rule, ("drain", [[4]]), "drain --broker-list 4", "LEAVES_POD"),
+    "a placement has pods and no rule": (with_lost_rule, ("place", [[NEW]]), PLACE, "PODS_WITHOUT_RULE"),
+    "a generated plan has pods and no rule": (with_lost_rule, ("generate", []), "generate", "LEAVES_POD"),
+    "a generated plan names a retiring broker": (
+        with_retiring,
+        ("generate", [{"brokerIds": [1, 2, 3, 4, 5, 6]}]),
+        "generate --broker-list 1,2,3,4,5,6",
+        "DRAINED_BROKER",
+    ),
+    "a rebalance refills a drained broker": (once_drained, ("rebalance", []), "rebalance", "EMPTY_BROKER_FILLED"),
     "a drain has too few brokers": (
         lambda: Healthy(3).snapshot(),
         ("drain", [[3]]),
@@ -139,7 +202,8 @@ def python_exports(cluster, result):
 @each_harm
 def test_python_exports_no_harmful_change(snapshot, call, line, code):
     cluster, (method, arguments) = load(snapshot()), call
-    options = arguments.pop() if method == "generate" and (arguments := list(arguments)) else {}
+    arguments = list(arguments)
+    options = arguments.pop() if arguments and isinstance(arguments[-1], dict) else {}
     try:
         result = getattr(cluster, snake(method))(*arguments, **{snake(key): it for key, it in options.items()})
     except PlacementError as error:
@@ -245,8 +309,7 @@ def test_no_export_drops_configs(command):
 
 
 def test_the_brokers_of_a_cluster_keep_its_rule_and_its_unknown_facts():
-    pods = {"canary": [1, 2, 3], "stable": list(range(4, 10))}
-    cluster = load(healthy(), pods=pods, canary=Canary("canary", 10))
+    cluster = load(healthy(), pods=PODS, canary=Canary("canary", 10))
     for placed in (
         podstripe.place(cluster.brokers, Topic("new", 20, 3)),
         load(cluster.brokers).place(Topic("new", 20, 3)),
@@ -309,3 +372,100 @@ def test_a_difference_from_a_file_is_a_warning_that_a_script_can_ignore(command)
         0,
         2,
     ]
+
+
+def test_an_interval_of_zero_says_that_the_pods_have_no_rule():
+    cluster = pickle.loads(pickle.dumps(load(with_lost_rule(), canary=Canary("canary", 0))))
+    for placed in (cluster.place(Topic("new", 6, 3)), podstripe.place(cluster.brokers, Topic("new", 6, 3))):
+        assert placed.verdict == "fine" and placed.to_replica_assignment()
+    assert cluster.drain(4).to_reassignment_json() and cluster.generate().to_reassignment_json()
+    ruled = load(cluster, canary=Canary("canary", 10))
+    with pytest.raises(PlacementError, match="no rule is given"):
+        podstripe.place([it for it in ruled.brokers if it.id != 9], Topic("new", 6, 3)).to_replica_assignment()
+
+
+@pytest.mark.parametrize("snapshot", [once_drained, with_retiring])
+def test_no_placer_uses_a_drained_broker(snapshot):
+    cluster = load(snapshot())
+    for balance in (False, True):
+        placed = cluster.place(Topic("new", 24, 3), balance=balance)
+        assert placed.verdict == "fine" and not any(1 in row for row in placed.topics["new"].replicas)
+    assert {id for row in cluster.generate().proposed.partitions for id in row.replicas} == set(range(2, 10))
+
+
+def test_a_rebalance_uses_new_brokers_without_asking():
+    grown = Healthy(9)
+    grown.racks |= {10: "b", 11: "c", 12: "a"}
+    # Each rack has its own range of ids.
+    ranged = Healthy(3)
+    ranged.replicas = {name: [[100 * id for id in row] for row in rows] for name, rows in ranged.replicas.items()}
+    ranged.racks = {100 * id + at: rack for id, rack in ranged.racks.items() for at in (0, 1)}
+    plans = [load(it.snapshot()).rebalance() for it in (grown, ranged)]
+    for planned in (*plans, load(once_drained()).rebalance(new_brokers=[1])):
+        assert planned.verdict == "fine"
+        assert all(it.replicas > 0 for it in planned.load)
+
+
+def test_a_drain_does_not_ask_if_only_empty_brokers_can_take_the_replicas():
+    cluster = Healthy(3)
+    cluster.racks |= {4: cluster.racks[1], 5: cluster.racks[1]}
+    assert load(cluster.snapshot()).drain(1).verdict == "fine"
+
+
+def test_a_plan_that_overflows_only_if_all_moves_run_at_once_is_saved_and_split_but_not_exported():
+    cluster = load(Healthy(9, use=0.65).snapshot())
+    generated = cluster.generate(seed=1)
+    assert {it.code for it in generated.findings if it.severity != "info"} == {"DISK_PEAK"}
+    for export in (generated.to_reassignment_json, generated.proposed.to_reassignment_json):
+        with pytest.raises(PlacementError, match="all moves run at once"):
+            export()
+    assert cluster.save_plan(generated)
+    assert all(it.plan.to_reassignment_json() for it in cluster.batches(generated).batches)
+
+
+def test_a_plan_that_relieves_the_fullest_disk_is_exported_although_others_end_over_the_limit():
+    cluster = Healthy(9, use=0.91)
+    cluster.capacities[1] = int(cluster.held()[1] * GB / 0.99)
+    planned = load(cluster.snapshot()).rebalance(bytes_only=True)
+    assert "DISK_NEARLY_FULL" in {it.code for it in planned.findings} and planned.to_reassignment_json()
+
+
+def test_a_planner_with_nothing_to_do_can_be_followed_by_any_call():
+    cluster = load(healthy())
+    planned = cluster.fix()
+    assert not planned.moves
+    assert cluster.validate(planned).verdict == podstripe.diff(cluster, planned).verdict == "fine"
+    assert not cluster.rollback(planned).plan.partitions and not cluster.batches(planned).batches
+    assert not cluster.elect(plan=planned).partitions
+
+
+def test_the_bare_placer_keeps_the_rule_of_a_cluster_and_rejects_what_it_would_ignore(tmp_path):
+    (tmp_path / "node_modules").symlink_to(PACKAGES)
+    (tmp_path / "cluster.json").write_text(healthy())
+    (tmp_path / "unread.json").write_text(with_unread_rule())
+    script = f"""
+        import {{ readFileSync }} from "node:fs";
+        import {{ load }} from "podstripe";
+        import {{ place, toReplicaAssignment }} from "podstripe/place";
+        const topics = [{{ name: "new", partitions: 20, replicationFactor: 3 }}];
+        const outcome = (file, options) => {{
+          try {{
+            const {{ brokers }} = load(readFileSync(file, "utf8"), options);
+            const rows = toReplicaAssignment(place({{ brokers, topics }})).split(",");
+            return rows.flatMap((row, at) => (/[123]/.test(row) ? [at] : []));
+          }} catch (error) {{
+            return error.code;
+          }}
+        }};
+        const pods = {json.dumps(PODS)};
+        console.log(JSON.stringify([
+          outcome("cluster.json", {{ pods, canary: {{ pod: "canary", interval: 10 }} }}),
+          outcome("cluster.json", {{ pods }}),
+          outcome("cluster.json", {{ retiring: [1] }}),
+          outcome("unread.json"),
+          outcome("cluster.json", {{ pods, canary: {{ interval: 0 }} }}).length > 2,
+        ]));
+    """
+    (tmp_path / "bare.mjs").write_text(script)
+    done = subprocess.run(["node", "bare.mjs"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert json.loads(done.stdout) == [[9, 19], "EXPORT_REFUSED", "INVALID_REQUEST", "INVALID_REQUEST", True], done

@@ -267,10 +267,11 @@ def generate(
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         topics_to_move: Topic names, or the contents of a topics-to-move file. Defaults to all topics.
-        broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to all available brokers.
+        broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to those that are available
+            and not drained.
         replication_factor: Overrides each topic's replication factor.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         seed: The seed, which the result includes. Python and JavaScript draw one by default.
         algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
         spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
@@ -326,10 +327,11 @@ def generate_text(
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         topics_to_move: Topic names, or the contents of a topics-to-move file. Defaults to all topics.
-        broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to all available brokers.
+        broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to those that are available
+            and not drained.
         replication_factor: Overrides each topic's replication factor.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         seed: The seed, which the result includes. Python and JavaScript draw one by default.
         algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
         spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
@@ -398,8 +400,8 @@ def isolate(
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
         require_racks: Whether unknown racks are an error. Defaults to true.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -471,8 +473,8 @@ def drain(
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
         require_racks: Whether unknown racks are an error. Defaults to true.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -545,8 +547,8 @@ def fill(
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
         require_racks: Whether unknown racks are an error. Defaults to true.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -612,8 +614,8 @@ def fix(
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
         require_racks: Whether unknown racks are an error. Defaults to true.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -682,8 +684,8 @@ def change_replication_factor(
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
         require_racks: Whether unknown racks are an error. Defaults to true.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -803,8 +805,8 @@ def rebalance(
         partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
             returned.
         require_racks: Whether unknown racks are an error. Defaults to true.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -858,8 +860,8 @@ def batches(
             known.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the
+            plan relieves a fuller disk.
         throttle: The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s.
         max_partitions: The maximum number of partitions in a batch.
         max_moves_per_broker: The maximum number of replicas that a broker receives in a batch, and that it sends. If no
@@ -986,8 +988,8 @@ def validate(
             known.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+            unless they relieve a fuller disk.
         creates: Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of
             `place`.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -1469,8 +1471,8 @@ def impact(
         last_tiered_enabled: The brokers' `follower.fetch.last.tiered.offset.enable` (KIP-1023).
         usable_bytes: The free bytes of brokers, by id.
         cancel: Whether to model passing the plan to `kafka-reassign-partitions --cancel`.
-        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-            warning and over 100 an error.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the
+            plan relieves a fuller disk.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.

@@ -227,10 +227,11 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             topics_to_move: Topic names, or the contents of a topics-to-move file. Defaults to all topics.
-            broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to all available brokers.
+            broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to those that are
+                available and not drained.
             replication_factor: Overrides each topic's replication factor.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             seed: The seed, which the result includes. Python and JavaScript draw one by default.
             algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
             spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
@@ -271,10 +272,11 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             topics_to_move: Topic names, or the contents of a topics-to-move file. Defaults to all topics.
-            broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to all available brokers.
+            broker_ids: The brokers to place on, as ids or a `--broker-list` string. Defaults to those that are
+                available and not drained.
             replication_factor: Overrides each topic's replication factor.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             seed: The seed, which the result includes. Python and JavaScript draw one by default.
             algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
             spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
@@ -333,8 +335,8 @@ class Methods(Loaded):
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
             require_racks: Whether unknown racks are an error. Defaults to true.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
                 be.
@@ -395,8 +397,8 @@ class Methods(Loaded):
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
             require_racks: Whether unknown racks are an error. Defaults to true.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
                 be.
@@ -459,8 +461,8 @@ class Methods(Loaded):
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
             require_racks: Whether unknown racks are an error. Defaults to true.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
                 be.
@@ -514,8 +516,8 @@ class Methods(Loaded):
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
             require_racks: Whether unknown racks are an error. Defaults to true.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
                 be.
@@ -573,8 +575,8 @@ class Methods(Loaded):
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
             require_racks: Whether unknown racks are an error. Defaults to true.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
                 be.
@@ -668,8 +670,8 @@ class Methods(Loaded):
             partial: Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is
                 returned.
             require_racks: Whether unknown racks are an error. Defaults to true.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to
                 be.
@@ -714,8 +716,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the
+                plan relieves a fuller disk.
             throttle: The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s.
             max_partitions: The maximum number of partitions in a batch.
             max_moves_per_broker: The maximum number of replicas that a broker receives in a batch, and that it sends.
@@ -799,8 +801,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves,
+                unless they relieve a fuller disk.
             creates: Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of
                 `place`.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
@@ -1161,8 +1163,8 @@ class Methods(Loaded):
             last_tiered_enabled: The brokers' `follower.fetch.last.tiered.offset.enable` (KIP-1023).
             usable_bytes: The free bytes of brokers, by id.
             cancel: Whether to model passing the plan to `kafka-reassign-partitions --cancel`.
-            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
-                warning and over 100 an error.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the
+                plan relieves a fuller disk.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.

@@ -26,6 +26,8 @@ pub(crate) enum Doubt {
     /// A held or failed deployment has found a risk there.
     Suspect,
     Retiring,
+    /// It has no mark, but seems to have been emptied on purpose. Only placers consider this.
+    LooksDrained,
     /// It may get replicas, but no leadership.
     Demoted,
     /// A volume is over the disk limit. It may lead, but gets no replicas.
@@ -43,6 +45,7 @@ impl Doubt {
             Self::LooksStopped => "looks stopped",
             Self::Suspect => "suspect",
             Self::Retiring => "retiring",
+            Self::LooksDrained => "looks drained",
             Self::Demoted => "demoted",
             Self::Full => "too full",
         }
@@ -115,6 +118,12 @@ impl Doubts {
             }
         }
         Self(all.into())
+    }
+
+    /// Adds a doubt about those of these brokers that have none.
+    pub(crate) fn with(self, brokers: &[BrokerId], doubt: Doubt) -> Self {
+        let added = brokers.iter().filter(|id| self.of(**id).is_empty()).map(|id| (*id, [doubt].into()));
+        Self(self.0.iter().map(|(id, doubts)| (*id, doubts.clone())).chain(added).collect())
     }
 
     /// Returns the doubts about a broker, the worst first.

@@ -130,7 +130,6 @@ pub use preflight::{
     Even, FactorFit, IntervalLoad, Outcome, PlannedTopic, PodLoad, PodReadiness, PodState, Preflight, Range,
     Scenario, TopicExposure,
 };
-pub(crate) use redundancy::spans_fewer_racks;
 pub use replication::copy_time::{BrokerTime, CopyMove, CopyRates, CopyTime, Direction, copy_time};
 pub(crate) use replication::copy_time::{CopyLoad, MEGABYTE};
 pub use replication::follower::{

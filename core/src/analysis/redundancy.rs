@@ -105,7 +105,7 @@ pub(super) fn added_rack_outage(
 /// Returns whether a replica list is in fewer racks than before, and not only because it is shorter.
 ///
 /// A stopped broker adds no redundancy, so replacing it loses none.
-pub(crate) fn spans_fewer_racks(judge: &Judge<'_>, before: &[BrokerId], after: &[BrokerId]) -> bool {
+pub(super) fn spans_fewer_racks(judge: &Judge<'_>, before: &[BrokerId], after: &[BrokerId]) -> bool {
     let running: Vec<BrokerId> = before.iter().copied().filter(|id| judge.is_up(*id)).collect();
     judge.knows_racks() && judge.racks_of(after) < judge.racks_of(&running).min(after.len())
 }

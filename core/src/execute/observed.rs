@@ -91,6 +91,7 @@ impl<'a> Observed<'a> {
             coverage: if self.snapshot.has_all_topics() { Coverage::Complete } else { Coverage::Partial },
             has_implied_topics: false,
             is_listing: false,
+            has_no_rule: false,
             sizes: Some(self.sizes),
             disks: Some(disks),
             min_isr: settings.min_insync_replicas,

@@ -65,9 +65,9 @@ codes! {
         DiskFull = "DISK_FULL",
         /// A recommended pod leaves the fullest broker with much more data than today.
         DiskGrowth = "DISK_GROWTH",
-        /// A broker that gets replicas ends with its disk over 90%, and no limit is given. `apply` rejects such moves by default.
+        /// A broker that gets replicas ends with its disk over 90%, and no limit is given. It is a warning for new partitions, and for moves that relieve a fuller disk.
         DiskNearlyFull = "DISK_NEARLY_FULL",
-        /// The end state fits, but a disk could overflow if all moves run at once.
+        /// The end state fits, but a disk could overflow if all moves run at once. Such a plan is saved for `apply` or `batches`, but not exported for Kafka's tools.
         DiskPeak = "DISK_PEAK",
         /// A broker holds over a quarter more data than its disk and its rack call for, and a rebalance would help.
         DiskSkew = "DISK_SKEW",
@@ -137,7 +137,7 @@ codes! {
         LeaderSkew = "LEADER_SKEW",
         /// A run cannot create the rule topic, so other runs would not see a deployment, its suspects, or the brokers that a plan retires.
         LeaseUnavailable = "LEASE_UNAVAILABLE",
-        /// Partitions move out of their current pod, and no rule is given.
+        /// Partitions move out of their current pod, and no rule is given. It is an error in a planner, unless the interval is given as 0.
         LeavesPod = "LEAVES_POD",
         /// A limit cut the plan short, so another plan is needed after it.
         LimitReached = "LIMIT_REACHED",
@@ -217,7 +217,7 @@ codes! {
         OrdinaryInsidePod = "ORDINARY_INSIDE_POD",
         /// Partitions exceed the batch limits or have an unknown size, so each gets its own batch.
         OverLimit = "OVER_LIMIT",
-        /// Topics or their settings may be missing from the input, so the result does not cover the whole cluster.
+        /// Topics or their settings may be missing from the input, so the result does not cover the whole cluster. Missing topics are an error in a drain.
         PartialView = "PARTIAL_VIEW",
         /// Not all partitions of the topics are shown.
         PartitionsMissing = "PARTITIONS_MISSING",
@@ -239,7 +239,7 @@ codes! {
         PodlessBroker = "PODLESS_BROKER",
         /// Brokers have no pod, so they host partitions of every pod.
         PodlessBrokers = "PODLESS_BROKERS",
-        /// Brokers are in pods and no rule is given, so partitions are placed in every pod.
+        /// Brokers are in pods and no rule is given, so any partition may land in a canary pod. If there is no rule, give an interval of 0.
         PodsWithoutRule = "PODS_WITHOUT_RULE",
         /// All brokers of a pod are fenced, so topics cannot be created.
         PodAllFenced = "POD_ALL_FENCED",
@@ -446,6 +446,7 @@ impl FindingCode {
             | Self::OrdinaryInsidePod
             | Self::PodAllFenced
             | Self::PodTooSmall
+            | Self::PodsWithoutRule
             | Self::RunUnfinished
             | Self::UnderMinIsr
             | Self::UnknownBroker
@@ -464,6 +465,7 @@ impl FindingCode {
             | Self::DiskNearlyFull
             | Self::HandBackUnavailable
             | Self::KeptReplicaUnavailable
+            | Self::LeavesPod
             | Self::LogDirectoryFailed
             | Self::MoveBlocksWrites
             | Self::NothingLeftInSync

@@ -110,9 +110,10 @@ pub(crate) fn take_doubts(notes: &mut Vec<Finding>) -> Vec<Finding> {
     notes.extract_if(.., |note| note.is_problem()).collect()
 }
 
-/// Returns the message of the first error.
-pub(crate) fn first_error(findings: &[Finding]) -> Option<&str> {
-    findings.iter().find(|it| it.severity == Severity::Error).map(|it| it.message.as_str())
+/// Returns the first error. Kafka's tool starts all moves at once, so a disk that would then overflow counts too.
+pub(crate) fn export_obstacle(findings: &[Finding]) -> Option<&Finding> {
+    // Errors come first.
+    findings.iter().find(|it| it.severity == Severity::Error || it.code == FindingCode::DiskPeak)
 }
 
 /// Writes notes as a snapshot stores them. Their severity follows from their code.

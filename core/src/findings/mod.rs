@@ -7,6 +7,6 @@ mod severity;
 
 pub use code::FindingCode;
 pub use finding::{Counts, Finding, Verdict};
-pub(crate) use finding::{first_error, problems, serialize_notes, take_doubts};
+pub(crate) use finding::{export_obstacle, problems, serialize_notes, take_doubts};
 pub use not_checked::NotChecked;
 pub use severity::Severity;

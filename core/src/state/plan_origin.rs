@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::{ClusterState, PlacementDetails, Plan, PlanGoal, PlanOrigin, Start};
 use crate::{
     error::{Error, ErrorCode},
+    findings::{Finding, Severity, export_obstacle},
     sorted_map::SortedMap,
     sorting::OrderBy as _,
 };
@@ -18,6 +19,8 @@ pub(crate) const PLAN_ORIGIN: &str = "podstripeOrigin";
 const VERSION: u8 = 1;
 /// The start of an origin that has an error. That comes first, so that no other origin has to be parsed to tell.
 const ERROR: &str = r#"{"error":""#;
+/// Follows an error that arises only if all moves run at once, as they do in Kafka's tool.
+const AT_ONCE: &str = r#""atOnce":true,"#;
 /// An origin that remembers nothing else.
 const EMPTY: &str = r#"{"version":1,"from":[]}"#;
 
@@ -25,9 +28,11 @@ const EMPTY: &str = r#"{"version":1,"from":[]}"#;
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Stored {
-    /// Only [`PlanOrigin::with_error`] writes this.
+    /// Only [`PlanOrigin::guarded`] writes these two.
     #[serde(default, skip_serializing, rename = "error")]
     _error: Option<String>,
+    #[serde(default, skip_serializing, rename = "atOnce")]
+    _at_once: bool,
     version: u8,
     #[serde(skip_serializing_if = "Option::is_none")]
     cluster_id: Option<String>,
@@ -77,6 +82,7 @@ impl PlanOrigin {
         }
         let stored = Stored {
             _error: None,
+            _at_once: false,
             version: VERSION,
             cluster_id: context.cluster_id.map(Into::into),
             goal: goal.clone(),
@@ -101,12 +107,24 @@ impl PlanOrigin {
         Self::new(&start, &details.goal, &context)
     }
 
-    /// Returns an origin that also has the first error of its result, which keeps the plan from being exported.
-    pub(crate) fn with_error(origin: Option<&Self>, error: &str) -> Self {
-        let rest = origin.map_or(EMPTY, |it| &it.0).get(1..).unwrap_or_default();
+    /// Returns an origin that remembers nothing but that podstripe has made the plan.
+    pub(crate) fn empty() -> Self {
+        Self(EMPTY.into())
+    }
+
+    /// Adds the finding of a result that keeps its plan from being exported, if there is one.
+    pub(crate) fn guarded(origin: Option<Self>, findings: &[Finding]) -> Option<Self> {
+        let Some(obstacle) = export_obstacle(findings) else { return origin };
+        let rest = origin.as_ref().map_or(EMPTY, |it| &it.0).get(1..).unwrap_or_default();
         // Without escapes, `podstripe/place` needs no parser to read it.
-        let error = error.replace('"', "'").replace(|it: char| it == '\\' || it.is_control(), " ");
-        Self(format!("{ERROR}{error}\",{rest}"))
+        let error = obstacle.message.replace('"', "'").replace(|it: char| it == '\\' || it.is_control(), " ");
+        let at_once = if obstacle.severity == Severity::Error { "" } else { AT_ONCE };
+        Some(Self(format!("{ERROR}{error}\",{at_once}{rest}")))
+    }
+
+    /// Returns whether the text of an origin has an error that `apply` avoids by pacing the moves.
+    pub(crate) fn fails_only_at_once(text: &str) -> bool {
+        Self::split_error(text).is_some_and(|(_, rest)| rest.starts_with(AT_ONCE))
     }
 
     /// Returns the error in the text of an origin, and the fields after it.
@@ -116,9 +134,9 @@ impl PlanOrigin {
         rest.get(..end).zip(rest.get(end + 2..))
     }
 
-    /// Returns the error, if there is one.
+    /// Returns the error that keeps the plan from being saved for `apply`, if there is one.
     pub(crate) fn error(&self) -> Option<&str> {
-        Self::split_error(&self.0).map(|(error, _)| error)
+        Self::split_error(&self.0).map(|(error, _)| error).filter(|_| !Self::fails_only_at_once(&self.0))
     }
 
     /// Returns the origin without its error, or `None` if nothing else is left.

@@ -41,6 +41,9 @@ pub struct Settings {
     /// The brokers that `addBrokers` has added, so that planners use them without asking.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub new_brokers: Vec<BrokerId>,
+    /// Whether the brokers have pods, and the caller has said that no rule applies to them.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub no_rule: bool,
 }
 
 impl Settings {
@@ -77,6 +80,7 @@ impl Settings {
         if later.has_rules() {
             self.rules = later.rules;
         }
+        self.no_rule = (self.no_rule || later.no_rule) && !self.has_rules();
         self.published = later.published.or(self.published.take());
         differs
     }

@@ -186,7 +186,7 @@ fn a_plan_over_one_in_flight_is_compared_with_all_that_is_listed() {
 fn what_a_plan_cannot_keep_is_said() {
     for call in ["validate", "impact"] {
         let lost = answer(&format!("a plan that loses observers, {call}"));
-        assert!(codes(&lost, "warning").contains(&"OBSERVERS_LOST".into()), "{call}");
+        assert!(codes(&lost, "error").contains(&"OBSERVERS_LOST".into()), "{call}");
         let doomed = answer(&format!("a topic that is marked for deletion, {call}"));
         assert!(codes(&doomed, "warning").contains(&"TOPIC_MARKED_FOR_DELETION".into()), "{call}");
     }

@@ -112,7 +112,7 @@ def test_every_command_that_only_reads_agrees_with_a_snapshot(kafka):
         "balance-leaders",
         "drain --broker-list 5",
         "fill --broker-list 5",
-        "change-replication-factor --replication-factor 1",
+        "change-replication-factor --replication-factor 1 --allow-fewer-replicas",
     ]
     limited = f"place {new} --max-disk-percent 100"
     has_capacities = kafka.version > "3.3"
@@ -284,18 +284,18 @@ def test_the_probe_works_over_tls_with_scram_and_names_a_missing_permission(kafk
 def check_node_as_restricted_users(kafka):
     """Neither user may read the published rule."""
     new = {"topics": [{"name": "orders-2", "partitions": 2, "replicationFactor": 2}]}
+    placement = result(kafka, "place", "--topic", "orders-2", "--partitions", 2, "--replication-factor", 2)
     unshown = set() if kafka.is_kraft else {"kafkaVersion"}
     for user in ("reader", "narrow"):
         expected = result(kafka, "snapshot", user=user)
         for client in (CURRENT, KAFKAJS):
             who = {"ca": str(kafka.home / "tls/ca.pem"), "user": user}
-            calls = ["read"], ["place", new], ["create"]
+            calls = ["read"], ["place", new], ["create", {"placement": placement}]
             found, placed, refused = in_node(client, kafka.address("SASL"), *calls, login=who, consumer=True)
             lacks = missing(found, expected)
             assert "problem" in found["settings"]["published"] and unknown(found) >= unknown(expected)
             assert lacks <= (NOT_IN_KAFKAJS | {"rack"} if client == KAFKAJS else unshown)
-            assert "RULE_UNKNOWN" in {it["code"] for it in placed["warnings"]}
-            assert refused["thrown"]["code"] == "RULE_UNKNOWN"
+            assert placed["thrown"]["code"] == refused["thrown"]["code"] == "RULE_UNKNOWN"
 
 
 def test_a_rule_is_published_and_kept_over_tls_with_scram(kafka):

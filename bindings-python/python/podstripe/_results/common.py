@@ -176,6 +176,8 @@ class Settings(Record):
     """The brokers that lead only if no other replica can, besides those in `published`."""
     new_brokers: tuple[int, ...] = ()
     """The brokers that `add_brokers` has added, so that planners use them without asking."""
+    no_rule: bool | None = None
+    """Whether the brokers have pods, and the caller has said that no rule applies to them."""
 
 
 @with_added_fields

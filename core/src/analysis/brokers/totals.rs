@@ -4,7 +4,7 @@ use alloc::{sync::Arc, vec, vec::Vec};
 
 use crate::{
     analysis::{BrokerIndex, Sizes, partitions::min_isr::MinIsrCounts},
-    cluster::Broker,
+    cluster::{Broker, BrokerId},
     state::{ClusterState, Leader, Log, TopicState},
 };
 
@@ -103,6 +103,11 @@ impl Totals {
             totals.add_logs(logs, sizes, 1);
         }
         totals
+    }
+
+    /// Returns the number of replicas of a broker.
+    pub(crate) fn replicas_of(&self, broker: BrokerId) -> i32 {
+        self.index.place(broker).and_then(|at| self.brokers.get(at)).map_or(0, |total| total.replicas)
     }
 
     /// Returns the totals of the same brokers without any partition.

@@ -159,7 +159,7 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::UnknownPartition | FindingCode::PlanStale => {
             "make a new plan from the current assignment; to undo several plans, roll back the latest first"
         }
-        FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
+        FindingCode::LeavesPod => "give the rule, or give a canary interval of 0",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
         FindingCode::DirectoryNearlyFull => {

@@ -39,6 +39,21 @@ pub(crate) enum Purpose {
     Create(Consent),
 }
 
+impl Purpose {
+    /// Returns the accepted risks, or `None` for a what-if, whose reports show the risks themselves.
+    ///
+    /// A plan may be exported for Kafka's tools, which check nothing. So it has the errors for which `apply` rejects it.
+    pub(super) fn consent(self) -> Option<Consent> {
+        match self {
+            Self::Apply(consent) | Self::Create(consent) => Some(consent),
+            Self::Plan | Self::Validate | Self::Estimate => {
+                Some(Consent { is_forecast: true, ..Consent::default() })
+            }
+            Self::Project => None,
+        }
+    }
+}
+
 /// The risks that the user has accepted. Without consent, each is an error.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
@@ -92,6 +107,8 @@ pub(crate) struct Known<'a> {
     pub(crate) has_implied_topics: bool,
     /// Whether the topics come from a tool or a client, which may not mark reassignments.
     pub(crate) is_listing: bool,
+    /// Whether the caller or the cluster says that the pods have no rule. Otherwise a rule may have been lost.
+    pub(crate) has_no_rule: bool,
     pub(crate) sizes: Option<&'a Sizes>,
     pub(crate) disks: Option<&'a DiskLimits>,
     /// The brokers' `min.insync.replicas`.

@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::change::{Known, Purpose};
+use super::change::{Consent, Known, Purpose};
 use crate::{
     analysis::{
         Condition, Finding, FindingCode, Severity, Topics, known_min_isr, located, min_isr,
@@ -10,7 +10,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::listed,
-    state::{PartitionState, Row, TopicState, missing},
+    state::{PartitionState, Row, missing},
 };
 
 pub(super) fn check_in_sync(
@@ -27,13 +27,12 @@ pub(super) fn check_in_sync(
         if Condition::of(now, min_isr(topic, known.min_isr), is_up).under_min_isr() {
             below.push(format!("{}-{}", row.topic, row.partition));
         }
-        // Only a run has to know this in advance. `apply` itself reports configs that it cannot read.
-        if let Purpose::Apply(consent) = purpose
-            && topic.configs.is_some()
-            && (!consent.is_forecast || known_min_isr(topic, None).is_some())
-        {
+        // `apply` itself reports configs that it cannot read, and a forecast warns of an unknown min ISR.
+        let least = known_min_isr(topic, known.min_isr);
+        let is_checked = |it: Consent| least.is_some() || !it.is_forecast && topic.configs.is_some();
+        if purpose.consent().is_some_and(is_checked) {
             let added = missing(row.replicas, &now.replicas).len() + now.adding.len();
-            if let Some(what) = shortfall(&is_up, topic, now, row.replicas, added) {
+            if let Some(what) = shortfall(&is_up, least, now, row.replicas, added) {
                 About { row, findings }.add(FindingCode::MoveUnsafe, Severity::Error, what, &[]);
             }
         }
@@ -48,14 +47,14 @@ pub(super) fn check_in_sync(
 /// sync. Replicas that lag are assumed never to catch up.
 pub(crate) fn shortfall(
     is_up: &dyn Fn(BrokerId) -> bool,
-    topic: &TopicState,
+    min_isr: Option<u32>,
     now: &PartitionState,
     kept: &[BrokerId],
     added: usize,
 ) -> Option<String> {
     let in_sync: Vec<BrokerId> = now.isr.iter().flatten().copied().filter(|id| is_up(*id)).collect();
     let after = in_sync.len().saturating_sub(missing(&in_sync, kept).len()) + added;
-    match known_min_isr(topic, None) {
+    match min_isr {
         _ if after >= in_sync.len() => None,
         None => Some("its min.insync.replicas is unknown".into()),
         Some(min) => (after < min.max(1) as usize)

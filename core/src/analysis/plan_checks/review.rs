@@ -104,7 +104,8 @@ impl Review {
         check_failed_replicas(&moves, &topics, known, &mut review);
         check_hidden_moves(rows, &topics, known, &mut review);
         check_in_sync(&moves, &topics, known, purpose, &mut review.findings);
-        let grader = Grader { purpose, rows: &sorted, details, topics: &topics, known };
+        let relieves_disks = ledger.relieves_fullest();
+        let grader = Grader { purpose, rows: &sorted, details, topics: &topics, known, relieves_disks };
         review.findings = grader.grade(review.findings)?;
         Ok(review)
     }

@@ -1,10 +1,10 @@
 //! The table that gives each finding of a review its severity. No caller changes one afterwards.
 //!
-//! A check reports the severity that `validate` gives to a plan without a goal. The table has every exception.
+//! A check reports a severity that suits any change. The table has every exception.
 
 use alloc::{borrow::Cow, vec::Vec};
 
-use super::change::{Known, Purpose};
+use super::change::{Consent, Known, Purpose};
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, Severity, Topics, located,
@@ -26,6 +26,8 @@ pub(super) struct Grader<'a> {
     pub(super) details: &'a PlacementDetails,
     pub(super) topics: &'a Topics<'a>,
     pub(super) known: &'a Known<'a>,
+    /// Whether the fullest disk is over the default limit, and the change lowers the highest use.
+    pub(super) relieves_disks: bool,
 }
 
 impl Grader<'_> {
@@ -50,7 +52,10 @@ impl Grader<'_> {
     fn severity(&self, finding: &Finding, row: Option<&Row<'_>>) -> Result<Option<Severity>, Error> {
         use FindingCode as Code;
         use Purpose::{Apply, Create, Estimate, Plan, Validate};
-        let goal = &self.details.goal;
+        let (goal, gate) = (&self.details.goal, self.purpose.consent());
+        let risk = |is_accepted: fn(Consent) -> bool| {
+            gate.map_or(finding.severity, |consent| unless_accepted(is_accepted(consent)))
+        };
         let factor = row.and_then(|row| u32::try_from(row.replicas.len()).ok());
         Ok(Some(match (finding.code, self.purpose) {
             // What was asked for is never a warning.
@@ -91,23 +96,26 @@ impl Grader<'_> {
             (Code::IsolationBroken | Code::RuleIgnored, Create(consent)) => {
                 unless_accepted(consent.broken_rule)
             }
-            (Code::MoveBlocksWrites, Apply(consent)) => unless_accepted(consent.blocked_writes),
-            (Code::RacksNarrow, Apply(consent)) if row.is_some_and(|row| self.loses_rack(row)) => {
-                unless_accepted(consent.fewer_racks)
+            (Code::MoveBlocksWrites, _) => risk(|consent| consent.blocked_writes),
+            (Code::RacksNarrow, _) if row.is_some_and(|row| self.loses_rack(row)) => {
+                risk(|consent| consent.fewer_racks)
             }
-            (Code::RedundancyReduced, Apply(consent)) if self.rows.iter().any(|row| self.loses_rack(row)) => {
-                unless_accepted(consent.fewer_racks)
+            (Code::RedundancyReduced, _) if self.rows.iter().any(|row| self.loses_rack(row)) => {
+                risk(|consent| consent.fewer_racks)
             }
-            (Code::SuspectBroker, Apply(consent) | Create(consent)) if self.promotes(finding) => {
-                unless_accepted(consent.suspect_leaders)
-            }
-            // Nothing can restore observers afterwards, and a run moves no replica between directories.
-            (Code::ObserversLost | Code::DirectoryMove, Apply(_)) => Severity::Error,
+            (Code::SuspectBroker, _) if self.promotes(finding) => risk(|consent| consent.suspect_leaders),
             // The plan may be older than the drain, or come from Kafka's placer.
-            (Code::DrainedBroker, Plan) => Severity::Warning,
-            (Code::DrainedBroker, Apply(consent) | Create(consent)) => {
-                unless_accepted(consent.retiring_brokers)
+            (Code::DrainedBroker, _) => risk(|consent| consent.retiring_brokers),
+            // Nothing can restore observers afterwards.
+            (Code::ObserversLost, _) => risk(|_| false),
+            // A run moves no replica between directories.
+            (Code::DirectoryMove, Apply(_)) => Severity::Error,
+            // A run has this limit for moves. A full disk must not block the plan that relieves it.
+            (Code::DiskNearlyFull, Plan | Validate | Estimate) if !self.relieves_disks && self.has_move() => {
+                Severity::Error
             }
+            // The rule that kept these partitions in their pod may have been lost.
+            (Code::LeavesPod, Plan) => unless_accepted(self.known.has_no_rule),
             // A run keeps every disk under the limit, and sends as many requests as it takes.
             (Code::DiskPeak | Code::RequestTooLarge, Apply(_) | Create(_)) => return Ok(None),
             (Code::NoOp | Code::PlanChangesNothing, Apply(consent)) if consent.running_moves => {
@@ -115,6 +123,10 @@ impl Grader<'_> {
             }
             _ => finding.severity,
         }))
+    }
+
+    fn has_move(&self) -> bool {
+        !self.details.is_creation && self.rows.iter().any(|row| located(self.topics, row).is_some())
     }
 
     /// Returns whether a partition is known to span fewer racks afterwards.

@@ -8,8 +8,7 @@ use alloc::{collections::BTreeSet, format, string::String, sync::Arc, vec::Vec};
 use super::current::AuditOptions;
 use crate::{
     analysis::{
-        Audit, Cache, Cause, CurrentUse, Finding, FindingCode, Ledger, MOVE_TO_ROOM, Relief, Remedy,
-        Severity, spans_fewer_racks,
+        Audit, Cache, Cause, CurrentUse, Finding, FindingCode, Ledger, MOVE_TO_ROOM, Relief, Remedy, Severity,
     },
     api::{model::cluster::ClusterModel, options::PlanOptions, reassign::planners::Task},
     error::{Error, joined},
@@ -22,10 +21,9 @@ const MOST_DISKS: usize = 8;
 /// A cluster is small up to this many partitions. A plan then takes about a tenth of a second.
 const SMALL_CLUSTER: u64 = 10_000;
 /// The warnings that rule a plan out: `apply` would reject it, or it gives replicas to a broker that is in doubt.
-const BLOCKING: [FindingCode; 5] = [
+const BLOCKING: [FindingCode; 4] = [
     FindingCode::DiskNearlyFull,
     FindingCode::LogDirectoryFailed,
-    FindingCode::MoveBlocksWrites,
     FindingCode::SuspectBroker,
     FindingCode::UnavailableBroker,
 ];
@@ -104,7 +102,7 @@ impl ClusterModel<'_> {
                     cause.advice = Some(MOVE_TO_ROOM);
                 }
                 if is_small {
-                    self.accepted_plan(&self.task_of(&remedy, options)?)?;
+                    accepted(self.run_without_overview(&self.task_of(&remedy, options)?)?)?;
                 }
                 false
             }
@@ -164,20 +162,6 @@ impl ClusterModel<'_> {
         Ok(task)
     }
 
-    /// Returns the plan for a task, if it changes something and nothing rules it out.
-    fn accepted_plan(&self, task: &Task) -> Result<Reassigned, Obstacle> {
-        let planned = self.run_without_overview(task)?;
-        let is_blocking = |it: &&Finding| {
-            it.severity == Severity::Error || it.severity == Severity::Warning && BLOCKING.contains(&it.code)
-        };
-        let blocking = planned.findings.iter().find(is_blocking).map(|it| it.message.clone());
-        if planned.plan.entries.is_empty() {
-            let otherwise = || "no change within the racks, pods and disks would improve it".into();
-            return Err(Obstacle(planned.obstacle.or(blocking).unwrap_or_else(otherwise)));
-        }
-        blocking.map_or(Ok(planned), |message| Err(Obstacle(message)))
-    }
-
     /// Plans a remedy that replaces replicas, and audits the result. Returns whether it is proven to clear the cause.
     /// It must add no harm above `severity`.
     fn clears(
@@ -191,17 +175,24 @@ impl ClusterModel<'_> {
         let task = self.task_of(remedy, options)?;
         let (model, is_complete) =
             if is_small { (self.borrowed(), true) } else { self.sampled(&task, options)? };
-        let planned = model.accepted_plan(&task)?;
-        // A lower factor drops lagging, retiring and suspect replicas first, even the only one in a rack.
-        if remedy.replication_factor.is_some()
-            && self.cluster.judged(|judge| {
-                Ok(planned.moves.iter().any(|it| spans_fewer_racks(judge, &it.before, &it.after)))
-            })?
-        {
-            return Err(Obstacle(
-                "a partition would lose a rack, because its only replica there is not healthy".into(),
-            ));
+        let planned = model.run_without_overview(&task)?;
+        let narrows = |it: &&Finding| {
+            matches!(it.code, FindingCode::RacksNarrow | FindingCode::RedundancyReduced) && it.is_problem()
+        };
+        let mut advice = None;
+        if let Some(narrowing) = planned.findings.iter().find(narrows).filter(|_| remedy.call == "drain") {
+            let places = self.cluster.judged(|judge| {
+                Ok(remedy.broker_ids.iter().map(|id| judge.place_of(*id)).collect::<BTreeSet<_>>())
+            })?;
+            let brokers = if remedy.broker_ids.len() == 1 { "a broker" } else { "as many brokers" };
+            let places = Vec::from_iter(places);
+            let text = format!("a drain loses a rack, unless you first add {brokers} in {}", joined(&places));
+            if narrowing.severity == Severity::Error {
+                return Err(Obstacle(text));
+            }
+            advice = Some(text);
         }
+        let planned = accepted(planned)?;
         let before = model.inspect(options)?;
         let after = model.projected(&planned.plan, &planned.details()).inspect(options)?;
         let is_new = |it: &&Finding| {
@@ -213,21 +204,8 @@ impl ClusterModel<'_> {
             let otherwise = || format!("it would cause a worse problem: {}", worse.message);
             return Err(Obstacle(planned.obstacle.unwrap_or_else(otherwise)));
         }
-        let narrows = |it: &Finding| {
-            matches!(it.code, FindingCode::RacksNarrow | FindingCode::RedundancyReduced)
-                && it.severity > Severity::Info
-        };
-        if remedy.call == "drain" && planned.findings.iter().any(narrows) {
-            let places = self.cluster.judged(|judge| {
-                Ok(remedy.broker_ids.iter().map(|id| judge.place_of(*id)).collect::<BTreeSet<_>>())
-            })?;
-            let places = Vec::from_iter(places);
-            let brokers = if remedy.broker_ids.len() == 1 { "a broker" } else { "as many brokers" };
-            cause.message = format!(
-                "{}; a drain loses a rack, unless you first add {brokers} in {}",
-                cause.message,
-                joined(&places)
-            );
+        if let Some(advice) = advice {
+            cause.message = format!("{}; {advice}", cause.message);
         }
         let has_all_topics = remedy.topics.is_empty() || remedy.topics.len() as u64 == cause.topics;
         Ok(is_complete && has_all_topics && after.causes.iter().all(|other| other.code != cause.code))
@@ -254,6 +232,19 @@ impl ClusterModel<'_> {
         model.cache = Arc::new(Cache::of_sample(self.known(None, None).out_of_sync()));
         Ok((model, sample.is_complete))
     }
+}
+
+/// Returns a plan if it changes something, and nothing rules it out.
+fn accepted(planned: Reassigned) -> Result<Reassigned, Obstacle> {
+    let is_blocking = |it: &&Finding| {
+        it.severity == Severity::Error || it.severity == Severity::Warning && BLOCKING.contains(&it.code)
+    };
+    let blocking = planned.findings.iter().find(is_blocking).map(|it| it.message.clone());
+    if planned.plan.entries.is_empty() {
+        let otherwise = || "no change within the racks, pods and disks would improve it".into();
+        return Err(Obstacle(planned.obstacle.or(blocking).unwrap_or_else(otherwise)));
+    }
+    blocking.map_or(Ok(planned), |message| Err(Obstacle(message)))
 }
 
 /// Returns the severity that a finding of an audit has for a plan.

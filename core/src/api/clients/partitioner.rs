@@ -147,6 +147,10 @@ pub(crate) fn partitioner_from(
     let partitions = partitions_in(object, "partitions")?;
     let (canary, exempt) = topic_canary_in(object, partitions)?;
     let traffic = object.optional_choice("traffic", &Traffic::NAMES)?;
+    // Without the rule, canary traffic would reach every partition, and other traffic the canary pod.
+    if client_hash.is_some() {
+        object.required("canary", "the canary rule, or an interval of 0 if there is none")?;
+    }
     let is_mentioned = canary.is_some() || traffic.is_some();
     let canary = canary.unwrap_or_default();
     let set = PartitionSet::new(partitions, &canary, traffic.unwrap_or_default());

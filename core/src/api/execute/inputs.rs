@@ -58,6 +58,10 @@ pub(super) fn labelled(
             &[("brokers", BROKERS), ("kafkaVersion", &[Subject::Version])],
             Readers::ALL,
         )?;
+        // `brokers` may be those of a cluster that was read before the run recorded its marks.
+        if settings.published.is_some() {
+            facts.snapshot.settings.published.clone_from(&settings.published);
+        }
         add_overrides(facts, object, Readers::ALL)
     })?;
     let mut snapshot = observed.into_snapshot();

@@ -12,7 +12,7 @@ use crate::{
         placement::export::check_export_of_text,
         request::{
             declared::{Declared, Signature, fields},
-            inputs::error_in,
+            inputs::{error_in, origin_in},
             object::missing,
             parts,
         },
@@ -64,6 +64,7 @@ impl Options for SavedPlan {
         let saved = saved_plan_from(&field)?;
         match field.value() {
             _ if reading.object.flag_or("allowErrors", false)? => {}
+            result if origin_in(result).is_some_and(PlanOrigin::fails_only_at_once) => {}
             Value::Text(text) => check_export_of_text(text, &|_| true)?,
             result => refuse_error(error_in(result))?,
         }

@@ -50,9 +50,9 @@ options! {
         usable_bytes: BTreeMap<BrokerId, u64> = Kind::new("sizeByBroker", |field, _| usable_from(field)),
         /// Whether to model passing the plan to `kafka-reassign-partitions --cancel`.
         cancel: bool = FLAG,
-    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
-    /// error.
-    max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the plan relieves a fuller
+        /// disk.
+        max_disk_percent: Option<u32> = DISK_PERCENT,
     }
 }
 

@@ -77,6 +77,7 @@ impl<'a> ClusterModel<'a> {
             published: settings.published,
             min_isr: settings.min_insync_replicas,
             new_brokers: settings.new_brokers,
+            no_rule: settings.no_rule,
             kafka_version,
             details: Arc::new(snapshot),
             topics,

@@ -71,6 +71,8 @@ pub struct ClusterModel<'a> {
     pub(crate) min_isr: Option<u32>,
     /// The brokers that a what-if has added.
     pub(crate) new_brokers: Vec<BrokerId>,
+    /// Whether the caller has said that the pods have no rule.
+    pub(super) no_rule: bool,
     pub(crate) scope: Scope,
     pub(crate) notes: PartNotes,
     /// Notes that every result lists, such as those about a plan.
@@ -103,6 +105,7 @@ impl<'a> ClusterModel<'a> {
             kafka_version: None,
             min_isr: None,
             new_brokers: Vec::new(),
+            no_rule: false,
             scope: Scope::default(),
             notes: PartNotes::default(),
             other_notes: Vec::new(),
@@ -110,9 +113,10 @@ impl<'a> ClusterModel<'a> {
         }
     }
 
-    /// Replaces the isolation rules.
+    /// Replaces the isolation rules. An empty list says that the pods have no rule.
     #[must_use]
     pub fn with_rules(mut self, rules: IsolationRules) -> Self {
+        self.no_rule = rules.as_slice().is_empty() && self.brokers().iter().any(|it| it.pod.is_some());
         self.cluster.rules = rules;
         self
     }
@@ -197,6 +201,7 @@ impl<'a> ClusterModel<'a> {
             retiring,
             demoted,
             new_brokers: self.new_brokers.clone(),
+            no_rule: self.no_rule,
             rules: self.cluster.rules.clone(),
             rack_aware: (!self.cluster.rack_aware).then_some(false),
             min_insync_replicas: self.min_isr,
@@ -251,6 +256,7 @@ impl<'a> ClusterModel<'a> {
             kafka_version: self.kafka_version,
             min_isr: self.min_isr,
             new_brokers: self.new_brokers.clone(),
+            no_rule: self.no_rule,
             scope: self.scope,
             readers: self.readers,
         }
@@ -339,6 +345,12 @@ impl<'a> ClusterModel<'a> {
         Err(Error::new(ErrorCode::RuleUnknown, message))
     }
 
+    /// Returns whether the caller or the cluster says that the pods have no rule.
+    pub(crate) fn has_no_rule(&self) -> bool {
+        let declares_pods = |it: &Published| it.problem.is_none() && !it.pods.is_empty();
+        self.rules().is_empty() && (self.no_rule || self.published.as_ref().is_some_and(declares_pods))
+    }
+
     /// Returns the error for a part that a call needs.
     pub(crate) fn missing(&self, field: &'static str, part: Part, what: &str) -> Error {
         if self.scope.topics == Origin::Snapshot && (part != Part::Brokers || self.topics.is_none()) {
@@ -406,6 +418,7 @@ impl<'a> ClusterModel<'a> {
             min_isr: self.min_isr,
             version: self.kafka_version,
             is_listing: self.scope.topics != Origin::Snapshot,
+            has_no_rule: self.has_no_rule(),
             details: Some(&self.details),
             totals: self.cache.totals.get(),
             cache: None,

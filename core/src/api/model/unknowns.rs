@@ -123,6 +123,46 @@ impl ClusterModel<'_> {
         Some(Finding::new(FindingCode::OfflineBroker, Severity::Warning, message).with_brokers(stopped))
     }
 
+    /// Returns the running brokers without replicas that are neither known to be new, nor retiring.
+    pub(crate) fn unexplained_empty(&self) -> Vec<BrokerId> {
+        let is_explained = |id| self.new_brokers.contains(&id) || self.cluster.marks.is_retiring(id);
+        ids_where(self.brokers(), |it| {
+            !it.fenced && self.totals().replicas_of(it.id) == 0 && !is_explained(it.id)
+        })
+    }
+
+    /// Returns those of the empty brokers that were probably drained. A new broker usually gets a higher id than those in
+    /// use: in its pod, or in its rack if each rack has its own range of ids.
+    pub(crate) fn drained_looking(&self) -> Vec<BrokerId> {
+        /// A broker is not empty by chance if another one in its rack has this many replicas.
+        const MANY: i32 = 10;
+        if matches!(self.coverage(), Coverage::Unknown | Coverage::Partial) {
+            return Vec::new();
+        }
+        let (empty, totals) = (self.unexplained_empty(), self.totals());
+        ids_where(self.brokers(), |broker| {
+            if empty.binary_search(&broker.id).is_err() {
+                return false;
+            }
+            let used =
+                || self.brokers().iter().filter(|it| it.pod == broker.pod && totals.replicas_of(it.id) > 0);
+            let in_rack = || used().filter(|it| it.rack == broker.rack);
+            let previous = used().filter(|it| it.id < broker.id).max_by_key(|it| it.id);
+            let extends_rack =
+                previous.is_some_and(|it| it.rack == broker.rack) && in_rack().all(|it| it.id < broker.id);
+            !extends_rack
+                && used().any(|it| it.id > broker.id)
+                && in_rack().any(|it| totals.replicas_of(it.id) >= MANY)
+        })
+    }
+
+    /// Returns whether the topics are the output of a tool that should list `__consumer_offsets`, and does not.
+    pub(crate) fn lacks_offsets_topic(&self) -> bool {
+        self.coverage() == Coverage::Unstated
+            && self.scope.topics == Origin::Text
+            && self.topic("__consumer_offsets").is_none()
+    }
+
     /// Returns whether the topics are all that the cluster has.
     pub(crate) fn coverage(&self) -> Coverage {
         match self.scope.coverage(self.topics(), &self.details, &self.notes) {
@@ -204,10 +244,7 @@ impl ClusterModel<'_> {
                 listed(unlisted.iter().map(|name| brief(name)))
             );
             notes.push(Finding::note(FindingCode::ListingMayBePartial, message));
-        } else if self.scope.topics == Origin::Text
-            && self.topic("__consumer_offsets").is_none()
-            && self.notes.partial_view().is_none()
-        {
+        } else if self.lacks_offsets_topic() && self.notes.partial_view().is_none() {
             let message = "the listing lacks __consumer_offsets, so it looks filtered; list all topics, including internal \
                            ones; if the cluster has no such topic, use a snapshot of it or the output of kcat -L";
             notes.push(Finding::note(FindingCode::PartialView, message));

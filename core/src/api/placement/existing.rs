@@ -10,7 +10,7 @@ use super::{
     wanted::{NewTopic, Wanted, growth, partition_count},
 };
 use crate::{
-    analysis::{Proposal, sizes_or_directories},
+    analysis::{Doubt, Proposal, sizes_or_directories},
     api::{model::cluster::ClusterModel, plan_checks::validate::Validation, request::place::partitions_in},
     cluster::Cluster,
     error::{Error, ErrorCode},
@@ -145,7 +145,7 @@ impl ClusterModel<'_> {
             let totals = self.totals();
             let facts = self.known_with_cache(judge, &limits);
             let ledger = facts.ledger();
-            let doubts = &facts.doubts(judge, &ledger);
+            let doubts = &facts.doubts(judge, &ledger).with(&self.drained_looking(), Doubt::LooksDrained);
             let rules = &self.cluster.rules;
             place_balanced(
                 request,

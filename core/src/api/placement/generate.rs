@@ -18,7 +18,8 @@ use crate::{
     },
     cluster::{BrokerId, BrokerOrder},
     error::{Error, ErrorCode},
-    placement::Spread,
+    findings::{Finding, FindingCode},
+    placement::{CanarySpec, Spread},
     planning::{
         generate::{
             request::GenerateRequest,
@@ -26,7 +27,7 @@ use crate::{
         },
         place::request::{Algorithm, PlaceRequest},
     },
-    state::Part,
+    state::{Part, takes_replicas},
     value::{Top, Value},
 };
 
@@ -35,13 +36,13 @@ options! {
     pub struct GenerateOptions {
         /// Topic names, or the contents of a topics-to-move file. Defaults to all topics.
         topics_to_move: Option<Vec<String>> = Kind::new("topicsToMove", |field, reading| topics_from_input(field, &mut reading.notes)),
-        /// The brokers to place on, as ids or a `--broker-list` string. Defaults to all available brokers.
+        /// The brokers to place on, as ids or a `--broker-list` string. Defaults to those that are available and not drained.
         broker_ids: Option<Vec<BrokerId>> = ORDERED_IDS,
         /// Overrides each topic's replication factor.
         replication_factor: Option<i16> = Kind::new("integer", |field, _| field.count::<i16>(i16::MAX.into(), ErrorCode::InvalidReplicationFactor)),
-    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
-    /// error.
-    max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves, unless they relieve
+        /// a fuller disk.
+        max_disk_percent: Option<u32> = DISK_PERCENT,
         /// The seed, which the result includes. Python and JavaScript draw one by default.
         seed: Option<i64> = Kind::new("seed", |field, _| field.wide_integer()),
         /// "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
@@ -157,6 +158,7 @@ impl ClusterModel<'_> {
         let seed = options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?;
         let defaults = PlaceRequest::new(self.brokers().to_vec(), Vec::new(), seed);
         let place = PlaceRequest {
+            canary: self.has_no_rule().then(CanarySpec::default),
             rules: cluster.rules.as_slice().to_vec(),
             rack_aware: cluster.rack_aware,
             algorithm: options.algorithm.unwrap_or(defaults.algorithm),
@@ -166,12 +168,27 @@ impl ClusterModel<'_> {
             fixed_start_index: options.fixed_start_index,
             ..defaults
         };
+        let mut notes = self.notes_on(&[Part::Brokers, Part::Topics, Part::LogDirs]);
+        let mut broker_ids = options.broker_ids.clone();
+        if broker_ids.is_none() {
+            let drained = self.drained_looking();
+            let is_unwanted = |id| cluster.marks.is_retiring(id) || drained.contains(&id);
+            let (omitted, used): (Vec<_>, Vec<_>) = self
+                .brokers()
+                .iter()
+                .filter(|it| takes_replicas(it))
+                .map(|it| it.id)
+                .partition(|id| is_unwanted(*id));
+            broker_ids = (!omitted.is_empty()).then_some(used);
+            let what = "retiring or drained, so no replica is placed there";
+            notes.extend(Finding::info(FindingCode::UnusableBrokers, what).about(omitted));
+        }
         Ok(GenerateRequest {
             topics: options.topics_to_move.clone(),
-            broker_ids: options.broker_ids.clone(),
+            broker_ids,
             replication_factor: options.replication_factor,
             kafka_version: self.kafka_version(),
-            notes: self.notes_on(&[Part::Brokers, Part::Topics, Part::LogDirs]),
+            notes,
             disks: self.disk_limits(options.max_disk_percent),
             ..GenerateRequest::new(place, current)
         })

@@ -63,6 +63,7 @@ pub(super) fn omit_doubtful(request: &mut PlaceRequest, doubts: &Doubts) -> Vec<
         Doubt::NoDirectory,
         Doubt::LooksStopped,
         Doubt::Full,
+        Doubt::LooksDrained,
         Doubt::Suspect,
         Doubt::Demoted,
     ] {

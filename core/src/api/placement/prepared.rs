@@ -10,6 +10,7 @@ use super::{
     wanted::{Fitted, NewTopic, Wanted, has_file},
 };
 use crate::{
+    analysis::Doubt,
     api::{
         model::{cluster::ClusterModel, unknowns::Needs},
         request::{
@@ -22,6 +23,7 @@ use crate::{
     error::{Error, ErrorCode},
     findings::{Finding, FindingCode, take_doubts},
     formats::{is_cluster, refused},
+    placement::CanarySpec,
     planning::place::{
         manual::ManualTopics,
         request::{Algorithm, BALANCED, OnError, PlaceRequest},
@@ -126,7 +128,7 @@ impl ClusterModel<'_> {
         let mut request = PlaceRequest {
             rack_aware: self.listed_brokers()?.rack_aware,
             brokers: self.brokers().to_vec(),
-            canary: None,
+            canary: self.has_no_rule().then(CanarySpec::default),
             rules: self.rules().to_vec(),
             seed: options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?,
             best_of: options.best_of.unwrap_or(1),
@@ -154,7 +156,7 @@ impl ClusterModel<'_> {
         if placers.needs_facts && !options.balance && self.may_have_doubts() {
             let doubts = self.cluster.judged(|judge| Ok(self.doubts(judge, options.max_disk_percent)));
             // The check reports rules that conflict.
-            let doubts = doubts.unwrap_or_default();
+            let doubts = doubts.unwrap_or_default().with(&self.drained_looking(), Doubt::LooksDrained);
             fitted.findings.extend(omit_doubtful(&mut request, &doubts));
             unfit_leaders = ids_where(&request.brokers, |it| doubts.against_leading(it.id).is_some());
         }

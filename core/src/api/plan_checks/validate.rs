@@ -28,9 +28,9 @@ use crate::{
 options! {
     /// Options for [`ClusterModel::validate`].
     pub struct ValidateOptions {
-    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
-    /// error.
-    max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves, unless they relieve
+        /// a fuller disk.
+        max_disk_percent: Option<u32> = DISK_PERCENT,
     /// Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of `place`.
     creates: Option<bool> = FLAG,
     /// Whether to judge as `apply` does without options. The errors are then what it would refuse on this input.
@@ -108,7 +108,7 @@ impl ClusterModel<'_> {
     pub fn validate(&self, plan: &Plan, options: &ValidateOptions) -> Result<Validation, Error> {
         let (rows, details) = (plan.rows(), &*plan.details_or(&options.details)?);
         let creates = options.creates.unwrap_or(details.is_creation);
-        if rows.is_empty() && !(creates && details.is_creation) {
+        if rows.is_empty() && plan.origin.is_none() && !(creates && details.is_creation) {
             return Err(nothing("plan", "partition"));
         }
         let (mut change, mut limit) =

@@ -19,7 +19,6 @@ use crate::{
         request::{adapter::Facts, declared::Signature, parts},
     },
     error::Error,
-    findings::first_error,
     formats::nothing,
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
@@ -30,8 +29,8 @@ use crate::{
 options! {
     /// Options for [`ClusterModel::batches`].
     pub struct BatchesOptions {
-    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
-    /// error.
+        /// The highest allowed disk use in percent. Needs disk capacities. Defaults to 90, unless the plan relieves a fuller
+        /// disk.
     max_disk_percent: Option<u32> = DISK_PERCENT,
         /// The replication throttle in bytes per second. Defaults to the plan's, or else to 100 MB/s.
         throttle: Option<NonZeroU64> = RATE,
@@ -110,7 +109,7 @@ impl ClusterModel<'_> {
         max_disk_percent: Option<u32>,
     ) -> Result<Batches, Error> {
         let (rows, none) = (plan.rows(), ClusterState::default());
-        if rows.is_empty() {
+        if rows.is_empty() && plan.origin.is_none() {
             return Err(nothing("plan", "partition"));
         }
         let details = &*plan.details_or(details)?;
@@ -155,10 +154,8 @@ impl ClusterModel<'_> {
         let Validation { mut findings, causes, not_checked, notes, disks, .. } = found;
         findings.extend(check_throttle(&rows, current, sizes, limits.throttle, Severity::Warning));
         let counts = Counts::ordered(&mut findings);
-        if let Some(error) = first_error(&findings) {
-            for Batch { plan, .. } in &mut batches {
-                plan.origin = Some(PlanOrigin::with_error(plan.origin.as_ref(), error));
-            }
+        for Batch { plan, .. } in &mut batches {
+            plan.origin = PlanOrigin::guarded(plan.origin.take(), &findings);
         }
         let mut split = Batches {
             verdict: counts.verdict(),

@@ -25,7 +25,6 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, ErrorCode, are, listed, named},
-    findings::first_error,
     planning::place::checks::check_racks,
     reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
@@ -70,9 +69,9 @@ options! {
         partial: bool = FLAG,
         /// Whether unknown racks are an error. Defaults to true.
         require_racks: Option<bool> = FLAG,
-    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
-    /// error.
-    max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves, unless they relieve
+        /// a fuller disk.
+        max_disk_percent: Option<u32> = DISK_PERCENT,
         /// Whether `rebalance` also copies partitions above the median size to spread their topics.
         spread_topics: bool = FLAG,
         /// The empty brokers that are new, and so may get replicas. Those from `addBrokers` are known to be.
@@ -338,9 +337,7 @@ impl ClusterModel<'_> {
         }
         (planned.verdict, planned.counts) =
             found.explained_in(&mut planned.causes).add_to(&mut planned.findings);
-        if let Some(error) = first_error(&planned.findings) {
-            planned.plan.origin = Some(PlanOrigin::with_error(planned.plan.origin.as_ref(), error));
-        }
+        planned.plan.origin = PlanOrigin::guarded(planned.plan.origin, &planned.findings);
         let disks = self.disk_limits(task.max_disk_percent);
         let input = self.plan_input(task, &disks)?;
         self.cluster.judged(|judge| {
@@ -390,6 +387,16 @@ impl ClusterModel<'_> {
             _ => self.default_needs(),
         };
         planned.notes.splice(..0, self.notes_needing(needs, &PARTS));
+        // The broker would keep the replicas of the other topics, and might then be shut down.
+        if matches!(goal, Goal::Drain(_))
+            && needs == Needs::AllTopics
+            && !limits.partial
+            && planned.unreachable.is_empty()
+            && (self.coverage() == Coverage::Partial || self.lacks_offsets_topic())
+        {
+            let partial_views = planned.notes.iter_mut().filter(|it| it.code == FindingCode::PartialView);
+            partial_views.for_each(|note| note.severity = Severity::Error);
+        }
         let may_omit_topics = match self.coverage() {
             Coverage::Unstated => needs == Needs::AllTopics,
             coverage => coverage == Coverage::Partial && limits.topics.is_none(),

@@ -46,19 +46,28 @@ impl ClusterModel<'_> {
             return Ok(None);
         };
         let used: &[BrokerId] = planned.findings.get(at).map_or(&[], |it| &it.brokers);
-        let unknown = missing(used, &[&*self.new_brokers, &task.new_brokers].concat());
+        let mut unknown = missing(used, &[&*self.new_brokers, &task.new_brokers].concat());
         if unknown.is_empty() {
             planned.findings.remove(at);
             return Ok(None);
         }
-        // These goals are about new brokers.
+        // These goals are meant to use new brokers.
         if task.rebalances || task.goal == Goal::Isolate {
-            return Ok(None);
+            let drained = self.drained_looking();
+            unknown.retain(|id| drained.contains(id));
+            if unknown.is_empty() {
+                return Ok(None);
+            }
         }
-        let without = self.borrowed().with_retiring(&unknown).run_without_overview(task)?;
-        let others_suffice = without.unreachable.len() <= planned.unreachable.len()
-            && without.remaining <= planned.remaining
-            && without.counts.error <= planned.counts.error;
+        let others_suffice = task.rebalances || {
+            let avoided = if task.goal == Goal::Isolate { unknown.clone() } else { self.unexplained_empty() };
+            let model = self.borrowed().with_retiring(&missing(&avoided, &task.new_brokers));
+            let without = model.run_without_overview(task)?;
+            let overflows = |it: &Reassigned| it.findings.iter().any(|it| it.code == FindingCode::DiskFull);
+            without.unreachable.len() <= planned.unreachable.len()
+                && without.remaining <= planned.remaining
+                && (overflows(planned) || !overflows(&without))
+        };
         let message = format!(
             "{} {} empty, and may be new or already drained; list new ones in newBrokers, and drained ones in the option \
              retiring",

@@ -65,6 +65,13 @@ impl ClusterModel<'_> {
             let options = PlanOptions::default().max_disk_percent(max_disk_percent);
             planned = model.run_without_overview(&model.task(Goal::Isolate, &options)?)?;
         }
+        // These risks can be removed before the plan runs, so they rule out no pod.
+        for finding in &mut planned.findings {
+            use FindingCode::{DiskNearlyFull, MoveBlocksWrites, SuspectBroker};
+            if [DiskNearlyFull, MoveBlocksWrites, SuspectBroker].contains(&finding.code) {
+                finding.severity = finding.severity.min(Severity::Warning);
+            }
+        }
         let options = ImpactOptions::default().exposed_brokers(members.to_vec());
         let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;
         let exposure = exposure.unwrap_or_default();
@@ -226,7 +233,7 @@ fn summarized(findings: impl Iterator<Item = Finding>) -> Vec<Finding> {
     firsts.into_values().map(counted).collect()
 }
 
-/// Returns what a finding rules out. Lost rack spread is only a warning in a plan, but a recommendation must not cause it.
+/// Returns what a finding rules out. A recommendation must not cost rack spread, even where a plan may.
 fn obstacle(finding: &Finding) -> Option<Obstacle> {
     match (finding.code, finding.severity) {
         (FindingCode::RedundancyReduced | FindingCode::PodRacksNarrow, _) => Some(Obstacle::Racks),

@@ -83,11 +83,15 @@ fn plan_in(result: &Value) -> &Value {
     ["plan", "proposed"].iter().find_map(|name| result.at(name).filter(|it| !it.is_null())).unwrap_or(result)
 }
 
+/// Returns the text of the origin of a plan, or of a result's plan.
+pub(crate) fn origin_in(result: &Value) -> Option<&str> {
+    ORIGIN_KEYS.iter().find_map(|key| plan_in(result).text_at(key))
+}
+
 /// Returns the first error of a placement, of a planner's result, or of the plan of one.
 pub(crate) fn error_in(result: &Value) -> Option<&str> {
     let items = |name| if let Some(Value::List(items)) = result.at(name) { items.as_slice() } else { &[] };
-    let origin = ORIGIN_KEYS.iter().find_map(|key| plan_in(result).text_at(key));
-    origin.and_then(PlanOrigin::split_error).map(|(error, _)| error).or_else(|| {
+    origin_in(result).and_then(PlanOrigin::split_error).map(|(error, _)| error).or_else(|| {
         let mut findings = items("findings").iter().chain(items("warnings"));
         let failed = || items("topics").iter().find_map(|topic| topic.at("error").filter(|it| !it.is_null()));
         let error = findings.find(|it| it.text_at("severity") == Some("error")).or_else(failed);
@@ -165,6 +169,10 @@ pub(crate) fn assignment_from(
         if part.value().at("partitions").is_some_and(|rows| !rows.is_null()) {
             let mut facts = ClusterFacts::default();
             let plan = match written_plan(part.value()) {
+                // A planner had nothing to do. Any other empty plan is a mistake.
+                _ if field.value().at("rollback").is_some() && !has_items(part.value().at("partitions")) => {
+                    Plan { origin: origin_from(&part)?.or(Some(PlanOrigin::empty())), ..Plan::default() }
+                }
                 Some(plan) => plan,
                 None => plan_from(&part, facts.notes.of(Part::Topics))?,
             };

@@ -7,7 +7,7 @@ use super::{
     survey::{Position, Tracked},
 };
 use crate::{
-    analysis::{Reassignment, shortfall},
+    analysis::{Reassignment, known_min_isr, shortfall},
     execute::{ActionKind, ClusterAction, action::MAX_ACTIONS, observed::Observed},
     state::{Fact, missing},
 };
@@ -29,7 +29,8 @@ pub(super) fn cancellations(moves: &mut [Tracked<'_, '_>], observed: &Observed<'
                 let loses_in_sync = !missing(now.isr.as_deref().unwrap_or_default(), &original).is_empty();
                 let is_unsafe = may_be_stale
                     || !original.iter().any(|id| observed.is_live(*id))
-                    || shortfall(&|id| observed.is_live(id), topic, now, &original, 0).is_some();
+                    || shortfall(&|id| observed.is_live(id), known_min_isr(topic, None), now, &original, 0)
+                        .is_some();
                 if !(loses_in_sync && is_unsafe) {
                     entry.advance(Mark::Cancelled);
                     actions.push(ClusterAction::on(ActionKind::Cancel, name, entry.partition));

@@ -19,7 +19,10 @@ use super::{
     throttles::{MAX_LIST_BYTES, SIDES, entries, unreadable},
 };
 use crate::{
-    analysis::{Feasibility, Ledger, ThrottleUse, Transfer, blocked_writes, leader_of, min_isr, shortfall},
+    analysis::{
+        Feasibility, Ledger, ThrottleUse, Transfer, blocked_writes, known_min_isr, leader_of, min_isr,
+        shortfall,
+    },
     cluster::BrokerId,
     error::named,
     execute::{ClusterAction, action::MAX_ACTIONS, observed::Observed},
@@ -176,7 +179,9 @@ impl Window<'_, '_> {
         if let Some(id) = transfer.adds.iter().find(|id| observed.is_shutting_down(**id)) {
             return Some(format!("broker {id} is shutting down"));
         }
-        if let Some(shortfall) = shortfall(&|id| observed.is_live(id), topic, now, to, transfer.adds.len()) {
+        if let Some(shortfall) =
+            shortfall(&|id| observed.is_live(id), known_min_isr(topic, None), now, to, transfer.adds.len())
+        {
             return Some(shortfall);
         }
         if let Some(risk) = self.observed.sizes.of(topic).risk_of_loss(topic, now, to)

@@ -134,6 +134,7 @@ fn write(
     let settings = snapshot.settings.if_any();
     let version = if snapshot.settings.published.as_ref().is_some_and(|it| !it.deployments.is_empty())
         || !snapshot.settings.new_brokers.is_empty()
+        || snapshot.settings.no_rule
     {
         6
     } else if !write_rates.is_empty() {

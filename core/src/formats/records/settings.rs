@@ -7,9 +7,18 @@ use crate::{
     value::Field,
 };
 
-/// Reads `{rules, rackAware, minInsyncReplicas, published, retiring, demoted, newBrokers}`.
+/// Reads `{rules, rackAware, minInsyncReplicas, published, retiring, demoted, newBrokers, noRule}`.
 pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
-    let known = ["rules", "rackAware", "minInsyncReplicas", "published", "retiring", "demoted", "newBrokers"];
+    let known = [
+        "rules",
+        "rackAware",
+        "minInsyncReplicas",
+        "published",
+        "retiring",
+        "demoted",
+        "newBrokers",
+        "noRule",
+    ];
     let object = field.object("a settings object", &known)?;
     Ok(Settings {
         rules: rules_in(&object)?,
@@ -23,5 +32,6 @@ pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
         retiring: ids_in(&object, "retiring")?,
         demoted: ids_in(&object, "demoted")?,
         new_brokers: ids_in(&object, "newBrokers")?,
+        no_rule: object.flag_or("noRule", false)?,
     })
 }

@@ -33,12 +33,13 @@ use crate::{
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, listed, named},
     findings::FindingCode,
-    findings::{Verdict, first_error, problems},
+    findings::{Verdict, export_obstacle, problems},
     formats::{self, nothing},
     placement::Spread,
     planning::export::refuse_error,
     planning::place::{
         checked::{code_in_check, merged},
+        diagnostics::pods_without_rule,
         request::{Algorithm, PlaceRequest, TopicRequest, spread_name},
         result::Placement,
         run::{Program, Source, place_as},
@@ -226,7 +227,7 @@ impl Generated {
     /// # Errors
     /// Returns `EXPORT_REFUSED` if a finding is an error, unless `allow_errors` is set.
     pub fn to_text(&self, allow_errors: bool) -> Result<String, Error> {
-        refuse_error(first_error(&self.findings).filter(|_| !allow_errors))?;
+        refuse_error(export_obstacle(&self.findings).filter(|_| !allow_errors).map(|it| &*it.message))?;
         Ok(formats::generate_text(self.current.rows(), self.planned()))
     }
 
@@ -246,7 +247,7 @@ impl Generated {
 impl Serialize for Generated {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self { current, proposed, notes, findings, causes, .. } = self;
-        let origin = first_error(findings).map(|error| PlanOrigin::with_error(None, error));
+        let origin = PlanOrigin::guarded(None, findings);
         GeneratedData {
             not_checked: &self.not_checked,
             overview: &self.overview,
@@ -512,15 +513,6 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Finding
             format!("{}: marked for deletion, so the plan copies data that will be deleted", listed(&doomed));
         warnings.push(Finding::warning(FindingCode::TopicMarkedForDeletion, message).with_topics(doomed));
     }
-    let ruled = request.place.canary.as_ref().is_some_and(|canary| canary.interval > 0)
-        || !request.place.rules.is_empty();
-    let pods: BTreeSet<&str> = brokers.iter().filter_map(|broker| broker.pod.as_deref()).collect();
-    if pods.len() > 1 && !ruled && request.place.algorithm == Algorithm::Striped {
-        warnings.push(Finding::warning(
-            FindingCode::PodsWithoutRule,
-            "the listed brokers are in several pods and no canary or other rule is given, so the plan mixes the \
-             pods; rules apply only at topic creation",
-        ));
-    }
+    warnings.extend(pods_without_rule(&request.place));
     warnings
 }

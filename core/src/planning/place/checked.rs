@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     analysis::{InputFindings, Known, Proposal, Review},
-    findings::{Counts, Finding, FindingCode, first_error, problems},
+    findings::{Counts, Finding, FindingCode, export_obstacle, problems},
     planning::ruled_cluster::RuledCluster,
 };
 
@@ -55,7 +55,7 @@ impl Placement {
     pub(super) fn first_error(&self) -> Option<String> {
         let failed =
             || self.topics.iter().find_map(|it| Some(format!("{}: {}", it.name, it.outcome.as_ref().err()?)));
-        first_error(self.findings()).map(Into::into).or_else(failed)
+        export_obstacle(self.findings()).map(|it| it.message.clone()).or_else(failed)
     }
 
     /// Returns the findings that are known without running a deferred check.

@@ -144,16 +144,13 @@ pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<Fin
         .about(fenced.ids().iter().zip(used).filter(|(_, used)| *used).map(|(id, _)| *id).collect())
 }
 
-/// Warns if the brokers are in several pods that no rule keeps apart.
+/// Reports brokers in several pods that no rule keeps apart. The rule may have been lost, unless the interval is given as 0.
 pub(crate) fn pods_without_rule(request: &PlaceRequest) -> Option<Finding> {
-    let has_rule =
-        request.canary.as_ref().is_some_and(|canary| canary.interval > 0) || !request.rules.is_empty();
+    let is_stated = request.canary.is_some() || !request.rules.is_empty();
     let mut pods = request.brokers.iter().filter_map(|broker| broker.pod.as_deref());
     let first = pods.next()?;
-    (!has_rule && pods.any(|pod| pod != first)).then(|| {
-        Finding::warning(
-            FindingCode::PodsWithoutRule,
-            "the brokers are in several pods and no canary or other rule is given, so partitions are placed in all of them",
-        )
-    })
+    let message =
+        "the brokers are in several pods and no rule is given; give it, or give a canary interval of 0";
+    (!is_stated && pods.any(|pod| pod != first))
+        .then(|| Finding::new(FindingCode::PodsWithoutRule, Severity::Error, message))
 }

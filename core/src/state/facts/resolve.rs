@@ -267,6 +267,8 @@ impl ClusterFacts<'_> {
         let Some(rules) = rules else { return };
         self.other_notes.extend(replacement_note(&settings.rules, &rules));
         settings.rules = rules;
+        settings.no_rule =
+            !settings.has_rules() && self.snapshot.brokers.iter().flatten().any(|it| it.pod.is_some());
         let lists_rule_topic = !settings.has_rules() && take(&mut self.scope.lists_rule_topic);
         if settings.published.as_ref().map_or(lists_rule_topic, |it| it.problem.is_some()) {
             let message = if settings.has_rules() {

@@ -131,8 +131,8 @@ fn c07_every_interval_is_legal_or_refused_by_name() {
         }
     }
     assert_eq!(
-        placed(&ask(&json!(0))).to_json(),
-        placed(&request(&input["brokers"], &topic, 5)).to_json(),
+        placed(&ask(&json!(0))).to_reassignment_json(),
+        placed(&request(&input["brokers"], &topic, 5)).allow_errors().to_reassignment_json(),
         "interval 0 is the placement without any rule, over all six brokers"
     );
 }

@@ -88,8 +88,7 @@ class Session:
             rules = self.cluster.rules.arguments(run)
             snapshot = live.read(parts_of(call), published=published, measure_writes=measure_writes)
             cluster = self.cluster.load(run, snapshot=snapshot, rules=rules)
-            # The copy has no rule or marks, which would be outdated as soon as the run records its own.
-            brokers = tuple(cluster.brokers)
+            brokers = cluster.brokers
             shared = {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, "brokers": brokers}
             if published and call == "applyStep":
                 shared["snapshot"] = snapshot

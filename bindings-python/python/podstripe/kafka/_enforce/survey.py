@@ -64,7 +64,7 @@ class Survey:
         self.avoided: Sequence[int] = found["avoided"]
         settings = self.cluster.summary.settings
         self.published = settings.published if settings else None
-        self.rules = {"brokers": tuple(self.cluster.brokers), **policy.rules}
+        self.rules = {"brokers": self.cluster.brokers, **policy.rules}
         """The arguments that give a call the brokers and rules. The call reads the published rule itself."""
         self.topic_ids = {it.name: it.topic_id for it in self.cluster.topics or ()}
 
