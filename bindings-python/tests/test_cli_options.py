@@ -86,8 +86,10 @@ def test_an_unknown_rack_among_several_is_an_error():
 
 
 def test_the_next_steps_name_the_saved_plan():
-    step = podstripe("drain", *FILES, "--broker-list", 0, "--save", "drain 0.json").out.partition("next: ")[2]
+    drain = ("drain", *FILES, "--broker-list", 0, "--topic", "t", "--save", "drain 0.json")
+    step = podstripe(*drain, "--canary-interval", 0).out.partition("next: ")[2]
     assert "podstripe apply 'drain 0.json'" in step and "plan.json" not in step
+    assert podstripe(*drain).out.endswith("next: resolve LEAVES_POD and plan again\n")
 
 
 def test_settings_with_accents_work_under_an_ascii_locale():

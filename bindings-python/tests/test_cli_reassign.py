@@ -154,7 +154,7 @@ def test_a_pod_that_does_not_exist_is_refused_unless_accepted() -> None:
     assert 'did you mean "canary"? (pass --ignore-unknown-pod to allow this)' in ended.err
     # Without its rule the plan mixes the pods, which is an error of its own.
     accepted = podstripe(*misspelt, "--ignore-unknown-pod", "--fail-on", "error")
-    assert accepted.code == 1 and "error LEAVES_POD" in accepted.out
+    assert accepted.code == 1 and "LEAVES_POD" in accepted.out
 
 
 @pytest.mark.parametrize("columns", [80, 120])

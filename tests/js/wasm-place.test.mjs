@@ -71,14 +71,14 @@ test("a result with an error is exported only on request, in this entry and in t
   refuses(/canry/, (options) => whole.load(kip().brokers).savePlan(whole.place(misspelt), options));
 });
 
-test("it takes the brokers of a cluster as a plain list", async () => {
+test("it takes the brokers of a cluster with its rule", async () => {
   const { load } = await import(packageFile("podstripe/node.js"));
   const { brokers, canary, topics } = kip();
   const rackless = brokers.map(({ id, pod }) => ({ id, pod }));
   for (const list of [brokers, rackless]) {
     for (const rule of [canary, undefined]) {
       const request = { topics, canary: rule, seed: 1 };
-      const expected = api.placeJson({ ...request, brokers: list });
+      const expected = api.placeJson({ ...request, brokers: list, canary });
       assert.equal(api.placeJson({ ...request, brokers: load(list, { canary }).brokers }), expected);
     }
   }

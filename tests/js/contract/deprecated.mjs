@@ -24,6 +24,7 @@ export const deprecated = (api) => ({
   ...where(api.generate, {
     "generate accepts brokerList": () => {
       const request = { brokers, current: { partitions: [{ topic: "t", partition: 0, replicas: [1] }] }, seed: 1 };
+      request.canary = { interval: 0 };
       for (const id of [1, 2]) {
         same(api.generate({ ...request, brokerList: [id] }).proposed.partitions[0].replicas, [id]);
       }

@@ -29,7 +29,6 @@ def write_proposal(
     lines = facts(page, checked.overview.lines if checked else ())
     if moved:
         lines.insert(0, Fact("moves", f"{counted('partition', moved)}, {RESHUFFLE}", Tone.WARNING))
-        lines.append(Fact("throttle", "none, so clients may slow down; give apply one, such as --throttle 50MB"))
     if lines:
         page.lines([BLANK])
         write_summary(page, lines, is_marked=True)
@@ -44,7 +43,7 @@ def write_proposal(
     elif partitions:
         page.lines([BLANK])
         write_changes(page, partitions)
-    end = rejection(page, checked, generated.causes)
+    end = rejection(page, checked, generated.causes, is_saved=saved_as is not None)
     end = end or apply_step(page, saved_as, server, seed=generated.seed, has_risks=moved > 0)
     if checked:
         write_brokers(page, cluster, checked.brokers, checked.disks, lines_below=len(end))

@@ -58,7 +58,7 @@ def write_placement(
     write_commands(page, commands)
     # Only --ignore-unknown-pod lets RULE_IGNORED get here, and the saved placement is then acceptable.
     if any(it.severity == "error" and it.code != "RULE_IGNORED" for it in placement.warnings):
-        end = next_step(page, "resolve the errors and place again; apply would reject this placement")
+        end = next_step(page, "resolve the errors and place again")
     elif any(note.code == "TOPIC_EXISTS" for note in placement.notes):
         end = next_step(page, "choose a name that is not taken, or add partitions with --total-partitions")
     else:

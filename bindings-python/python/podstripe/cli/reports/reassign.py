@@ -39,7 +39,7 @@ def write_plan_report(
         """Returns why `apply` would reject the plan, or else how to execute it."""
         for_apply = check_as_apply(cluster, planned, max_disk_percent)
         has_risks = needs_attention(overview, planned.counts)
-        return rejection(page, for_apply, planned.causes) or apply_step(
+        return rejection(page, for_apply, planned.causes, is_saved=saved_as is not None) or apply_step(
             page, saved_as, server, has_risks=has_risks, measured_throttle=measured_throttle
         )
 

@@ -16,7 +16,7 @@ def write_validation(
     """Writes the verdict, what the plan changes, the findings and the brokers. `file` is that of the plan."""
     write_overview(page, checked.overview, checked.counts)
     write_problems(page, checked, checked.not_checked)
-    end = rejection(page, for_apply, checked.causes)
+    end = rejection(page, for_apply, checked.causes, is_saved=True)
     if not end and file is not None and not checked.counts["error"]:
         end = apply_step(page, file, server, has_risks=needs_attention(checked.overview, checked.counts))
     if checked.brokers:

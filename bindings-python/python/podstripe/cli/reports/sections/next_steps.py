@@ -89,13 +89,14 @@ def check_as_apply(cluster: Cluster, plan: Reassigned | Plan, max_disk_percent: 
         return None
 
 
-def rejection(page: Page, for_apply: Validation | None, shown: Sequence[Cause]) -> list[Line]:
-    """Returns why `apply` would reject a plan, or no line if it would not. The report has the `shown` causes."""
+def rejection(page: Page, for_apply: Validation | None, shown: Sequence[Cause], *, is_saved: bool) -> list[Line]:
+    """Returns why a plan cannot be saved or applied, or no line if it can. The report has the `shown` causes."""
     if for_apply is None:
         return next_step(page, "this plan is too large for apply, so plan fewer topics at a time")
     errors = [it for it in for_apply.causes if it.severity == "error"]
+    unsaved = [] if is_saved else [it.code for it in shown if it.severity == "error"]
     if not errors:
-        return []
+        return next_step(page, f"resolve {', '.join(unsaved)} and plan again") if unsaved else []
     if [it.code for it in errors] == ["RULE_CONFLICT"]:
         return next_step(
             page,
@@ -111,7 +112,8 @@ def rejection(page: Page, for_apply: Validation | None, shown: Sequence[Cause]) 
     sentence = f"apply would reject this plan, so resolve {reasons} and plan again"
     if can_consent:
         options = dict.fromkeys(FOR_APPLY[it.code].for_command for it in errors)
-        sentence += f". Or give apply {', and '.join(options)}"
+        saving = "save it with --allow-errors, and " if unsaved else ""
+        sentence += f". Or {saving}give apply {', and '.join(options)}"
     return next_step(page, sentence)
 
 
