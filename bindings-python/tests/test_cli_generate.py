@@ -68,7 +68,7 @@ def test_a_drawn_seed_is_told(machine: tuple[str, ...]) -> None:
 
 
 def test_warnings_go_to_standard_error() -> None:
-    ended = podstripe(*SEEDED, "--replication-factor", 2)
+    ended = podstripe(*SEEDED, "--replication-factor", 2, "--topic", "orders", "--topic", "pay-ments.v1")
     own, of_validate = ended.err.splitlines()
     assert of_validate.startswith("podstripe: warning MIN_ISR_NEEDS_ALL_REPLICAS: ")
     assert own.startswith("podstripe: warning REPLICATION_FACTOR_CHANGE: 10 partitions change replication factor; ")

@@ -24,7 +24,9 @@ FILES = ("--brokers", "brokers.json", "--current", "current.json")
 def cluster(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("brokers.json").write_text(json.dumps([{"id": it.id, "rack": it.rack, "pod": it.pod} for it in BROKERS]))
-    placement = place(BROKERS, [{"name": "t", "partitions": 24, "replication_factor": 2}], seed=1, canary={"interval": 0})
+    placement = place(
+        BROKERS, [{"name": "t", "partitions": 24, "replication_factor": 2}], seed=1, canary={"interval": 0}
+    )
     Path("current.json").write_text(placement.to_reassignment_json())
 
 
@@ -89,7 +91,7 @@ def test_the_next_steps_name_the_saved_plan():
     drain = ("drain", *FILES, "--broker-list", 0, "--topic", "t", "--save", "drain 0.json")
     step = podstripe(*drain, "--canary-interval", 0).out.partition("next: ")[2]
     assert "podstripe apply 'drain 0.json'" in step and "plan.json" not in step
-    assert podstripe(*drain).out.endswith("next: resolve LEAVES_POD and plan again\n")
+    assert podstripe("generate", *FILES).out.endswith("PODS_WITHOUT_RULE and plan again\n")
 
 
 def test_settings_with_accents_work_under_an_ascii_locale():

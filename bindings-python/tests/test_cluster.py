@@ -166,7 +166,7 @@ def test_a_keyword_replaces_its_part_and_a_method_replaces_the_rule():
     cluster = load(TEXT, brokers=[{"id": 1}, {"id": 5}], pods={"canary": [5], "stable": [1]}, canary=CANARY)
     assert [move.after for move in cluster.isolate().moves] == [(5,), (5,)]
     assert len(cluster.isolate(canary=Canary("canary", 4)).moves) == 1
-    assert json.loads(cluster.save_plan(PLAN))["clusterId"] == SMALL_POD["clusterId"]
+    assert json.loads(cluster.save_plan(PLAN, allow_errors=True))["clusterId"] == SMALL_POD["clusterId"]
 
 
 @pytest.mark.parametrize(

@@ -111,7 +111,7 @@ def test_kafkas_tool_gets_no_throttle_while_a_source_broker_is_down(is_down, tmp
     (tmp_path / "brokers.json").write_text(json.dumps([*BROKERS[:2], {**BROKERS[2], "fenced": is_down}, {"id": 4}]))
     (tmp_path / "describe.txt").write_text(f"{HEAD}{ROW}1,2\n")
     files = ("--brokers", tmp_path / "brokers.json", "--current", tmp_path / "describe.txt")
-    job = ("drain", *files, "--broker-list", 3, "--throttle", "50MB", "--disable-rack-aware", "--all")
+    job = ("drain", *files, "--broker-list", 3, "--throttle", "50MB", "--disable-rack-aware", "--all", "--partial")
     tool, apply = podstripe(*job).out.partition("with Kafka's tool:")[2].split("podstripe apply plan.json")
     assert "--throttle 50MB" in apply
     assert ("--throttle 50000000" in tool, "SOURCE_BROKER_DOWN" in apply) == (not is_down, is_down)

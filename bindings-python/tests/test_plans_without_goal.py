@@ -38,7 +38,7 @@ def test_a_plan_that_copies_only_to_a_retiring_broker_returns_it_to_service_with
     drain = cluster.drain([3, 4])
     drained = cluster.after(drain)
     plan, left = (drain.rollback, []) if job == "rollback" else (drained.fill([3]).plan, [4])
-    plan = drained.save_plan(in_kafkas_format(plan)) if is_saved else in_kafkas_format(plan)
+    plan = drained.save_plan(in_kafkas_format(plan), allow_errors=True) if is_saved else in_kafkas_format(plan)
     if is_saved:
         assert json.loads(plan)["podstripePlan"] == 1
     assert apply_step(drained.to_json(), 0, plan=plan, first=True).status == "rejected"

@@ -109,7 +109,9 @@ def test_topics_that_are_no_list_are_refused_as_they_are(topics: Any, shown: str
 
 def test_most_even_agrees_with_blast_radius() -> None:
     brokers = [podstripe.Broker(id, None, "canary" if id < 3 else "stable") for id in range(10)]
-    current = podstripe.place(brokers, [podstripe.Topic("t", 120, 3)], seed=1, canary={"interval": 0}).to_reassignment_json()
+    current = podstripe.place(
+        brokers, [podstripe.Topic("t", 120, 3)], seed=1, canary={"interval": 0}
+    ).to_reassignment_json()
     rows = podstripe.blast_radius(current, brokers=brokers, what_if={"intervals": [2, 3, 4], "pod_sizes": [3]}).what_if
     checked = podstripe.preflight(brokers, current=current, canary=podstripe.Canary("canary", 10))
     assert [row.interval for row in rows if row.most_even] == [checked.even.best_interval] == [3]

@@ -159,7 +159,7 @@ def test_balance_counts_the_lists_like_an_existing_topic():
     ],
 )
 def test_a_topic_grows_by_its_lists(topic):
-    placed = cluster(state("t", LISTS)).place(topic)
+    placed = cluster(state("t", LISTS)).place(topic, allow_protected_growth=True)
     assert (placed.topics["t"].start_partition, placed.topics["t"].replicas, placed.verdict) == (2, [[3, 1]], "fine")
     assert placed.to_replica_assignment() == "1:2,2:3,3:1"
 

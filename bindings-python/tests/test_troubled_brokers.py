@@ -256,7 +256,7 @@ def test_a_broker_is_not_drained_while_a_replica_is_still_leaving():
     facts["topics"][0]["partitions"][0] |= {"leader": 1, "isr": [1, 2, 3], "adding": [4], "removing": [1]}
     cluster = load(facts)
     assert codes(cluster.drain([1]))["REASSIGNMENT_IN_FLIGHT"] == "warning"
-    step = apply_step(json.dumps(facts), 0, plan=cluster.save_plan(cluster.drain([1])), first=True)
+    step = apply_step(json.dumps(facts), 0, plan=cluster.save_plan(cluster.drain([1]), allow_errors=True), first=True)
     assert "DRAIN_INCOMPLETE" in codes(step) and [record.key for record in step.records] == ["drained/1"]
 
 

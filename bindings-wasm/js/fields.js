@@ -79,7 +79,9 @@ export function withPlainRules(request) {
   if (!facts) return request;
   const { rules = [], noRule, retiring, demoted, published = {} } = facts.settings ?? {};
   const hasRule = ["canary", "rules"].some((key) => !isMissing(storedField(request, key)));
-  const hasMarks = [retiring, demoted, published.drained, published.demoted, published.suspects].some((it) => it?.length);
+  const hasMarks = [retiring, demoted, published.drained, published.demoted, published.suspects].some(
+    (it) => it?.length,
+  );
   if (hasMarks || (!hasRule && facts.notes.some(({ code }) => code === "RULE_UNKNOWN"))) {
     const message =
       "brokers: their cluster has brokers to avoid, or an unread rule, and podstripe/place would ignore that; use the " +

@@ -149,7 +149,9 @@ SOURCES = {
         "snapshot",
     ),
     "snapshot without a rule": Source(
-        json.dumps({"podstripeSnapshot": 6, "settings": {"rules": [], "noRule": True}, "brokers": json.loads(own_brokers())}),
+        json.dumps(
+            {"podstripeSnapshot": 6, "settings": {"rules": [], "noRule": True}, "brokers": json.loads(own_brokers())}
+        ),
         "pod, no rule",
         "brokers",
         "snapshot",

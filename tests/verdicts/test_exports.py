@@ -76,6 +76,37 @@ def without_internal_topics():
     return load(json.loads(healthy())["brokers"], "\n".join(lines)).to_json()
 
 
+def as_metadata(snapshot):
+    """Returns the cluster as a client's metadata shows it, without configs and without reassignments."""
+    data = json.loads(snapshot)
+    topics = [
+        {
+            "name": topic["name"],
+            "partitions": [
+                {"partitionId": it["partition"], "leader": it["leader"], "replicas": it["replicas"], "isr": it["isr"]}
+                for it in topic["partitions"]
+            ],
+        }
+        for topic in data["topics"]
+    ]
+    return load(data["brokers"], {"topics": topics}).to_json()
+
+
+def with_hidden_move():
+    return as_metadata(
+        changed(lambda it: it["topics"][0]["partitions"][0].update(leader=1, replicas=[4, 1, 2, 3], isr=[1, 2, 3]))
+    )
+
+
+def with_one_unknown_rack():
+    return changed(lambda it: it["brokers"][0].pop("rack"))
+
+
+def with_move_in_flight():
+    moving = {"leader": 1, "replicas": [1, 2, 6, 3], "isr": [1, 2, 3], "adding": [6], "removing": [3]}
+    return changed(lambda it: it["topics"][0]["partitions"][0].update(moving))
+
+
 # The cluster, the method and its arguments as in JavaScript, the command, and the code of the error.
 HARMS = {
     "a drain overfills a disk": (
@@ -114,6 +145,27 @@ HARMS = {
         "DRAINED_BROKER",
     ),
     "a rebalance refills a drained broker": (once_drained, ("rebalance", []), "rebalance", "EMPTY_BROKER_FILLED"),
+    "a drain leaves replicas": (with_move_in_flight, ("drain", [[1]]), "drain --broker-list 1", "DRAIN_INCOMPLETE"),
+    "a drain keeps a hidden move": (with_hidden_move, ("drain", [[2]]), "drain --broker-list 2", "PARTIAL_VIEW"),
+    "a drain uses an unknown rack": (with_one_unknown_rack, ("drain", [[2]]), "drain --broker-list 2", "RACKS_UNKNOWN"),
+    "a drain may block writes": (
+        lambda: as_metadata(with_one_replica()),
+        ("drain", [[1]]),
+        "drain --broker-list 1",
+        "MIN_ISR_UNKNOWN",
+    ),
+    "a topic with unknown configs grows": (
+        lambda: as_metadata(healthy()),
+        ("addPartitions", ["t0", 40]),
+        "place --topic t0 --total-partitions 60",
+        "PROTECTED_TOPIC",
+    ),
+    "a generated plan lowers topics that are not named": (
+        lambda: Healthy(9, use=0.1).snapshot(),
+        ("generate", [{"replicationFactor": 2}]),
+        "generate --replication-factor 2",
+        "REPLICATION_FACTOR_CHANGE",
+    ),
     "a drain has too few brokers": (
         lambda: Healthy(3).snapshot(),
         ("drain", [[3]]),
@@ -196,6 +248,7 @@ def python_exports(cluster, result):
         exports |= {"assignment": result.to_replica_assignment, "pieces": lambda: result.write_reassignment_json(len)}
     else:
         exports["plan.to_json"] = plan.to_json
+        exports["batches"] = lambda: cluster.batches(result).batches[0].plan.to_reassignment_json()
     return exports
 
 
@@ -469,3 +522,27 @@ def test_the_bare_placer_keeps_the_rule_of_a_cluster_and_rejects_what_it_would_i
     (tmp_path / "bare.mjs").write_text(script)
     done = subprocess.run(["node", "bare.mjs"], cwd=tmp_path, capture_output=True, text=True, check=False)
     assert json.loads(done.stdout) == [[9, 19], "EXPORT_REFUSED", "INVALID_REQUEST", "INVALID_REQUEST", True], done
+
+
+def test_generate_lets_no_demoted_broker_lead():
+    rows = load(healthy(), demoted=[5]).generate().proposed.partitions
+    assert 5 not in {it.replicas[0] for it in rows} and any(5 in it.replicas for it in rows)
+
+
+def test_the_rollback_of_a_stale_plan_is_not_exported():
+    cluster = load(healthy())
+    drained = cluster.drain(1)
+    done = cluster.after(drained)
+    assert done.rollback(drained).to_reassignment_json()
+    later = done.after(done.change_replication_factor(4, topics=drained.moves[0].topic))
+    with pytest.raises(PlacementError, match="but the plan starts from"):
+        later.rollback(drained).to_reassignment_json()
+
+
+def test_a_plan_of_another_tool_is_checked_before_it_is_saved():
+    cluster = load(healthy())
+    for replicas in ([1, 4, 7], [1, 2, 99], [1]):
+        plan = json.dumps({"version": 1, "partitions": [{"topic": "t0", "partition": 0, "replicas": replicas}]})
+        with pytest.raises(PlacementError, match="not exported"):
+            cluster.save_plan(plan)
+        assert cluster.save_plan(plan, allow_errors=True)

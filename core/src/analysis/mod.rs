@@ -124,6 +124,7 @@ pub(crate) use plan_checks::{
 pub(crate) use plan_checks::{
     in_sync::shortfall,
     marked_brokers::{implied_goal, incomplete_demotion, incomplete_drain, retired_voters, suspect_brokers},
+    origin::stale_moves,
     receivers::END_DEPLOYMENT,
 };
 pub use preflight::{

@@ -259,6 +259,10 @@ impl SavedPlan {
         self.partitions.iter().all(|target| target.from.is_some())
     }
 
+    pub(crate) fn rows(&self) -> Vec<Row<'_>> {
+        self.partitions.iter().map(Target::row).collect()
+    }
+
     /// Returns whether it only creates partitions. An empty plan may as well be one of moves.
     pub(super) fn only_creates(&self) -> bool {
         self.partitions.iter().all(Target::is_new) && (self.desired_state || !self.partitions.is_empty())

@@ -35,7 +35,7 @@ codes! {
         CannotFinish = "CANNOT_FINISH",
         /// New partitions would reject writes with acks=all, because too few of their replicas are in sync.
         CannotTakeWrites = "CANNOT_TAKE_WRITES",
-        /// The cluster is the result of `after` for a change that has errors.
+        /// A cluster from `after`, or a set of batches, comes from a change that has errors.
         ChangeRejected = "CHANGE_REJECTED",
         /// Configs in a topics file are not compared with those of existing topics, because no input shows them.
         ConfigsUnknown = "CONFIGS_UNKNOWN",
@@ -155,7 +155,7 @@ codes! {
         MarkedForDeletion = "MARKED_FOR_DELETION",
         /// Writes with acks=all require every replica, so a single broker failure blocks them. In an audit, it is an error if they already fail. In a plan, it is an info if the topic had no more replicas before.
         MinIsrNeedsAllReplicas = "MIN_ISR_NEEDS_ALL_REPLICAS",
-        /// The input does not show min.insync.replicas, and the safety of the result depends on it.
+        /// The input does not show min.insync.replicas, and the safety of the result depends on it. It is an error if a planner moves a partition with one replica.
         MinIsrUnknown = "MIN_ISR_UNKNOWN",
         /// A broker that is missing from the input, possibly because it is down, keeps its replica.
         MissingBrokerKept = "MISSING_BROKER_KEPT",
@@ -257,7 +257,7 @@ codes! {
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
         /// The probe cannot run, so some or all brokers would not be tested as a client.
         ProbeUnavailable = "PROBE_UNAVAILABLE",
-        /// A topic grows although it is compacted, or Kafka, podstripe or a service depends on its partition count. Or it is created by hand.
+        /// A topic grows although it is compacted or may be, or Kafka, podstripe or a service depends on its partition count. Or it is created by hand.
         ProtectedTopic = "PROTECTED_TOPIC",
         /// A voter of the controller quorum is down or behind, or one failure, restart or shutdown could take the majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
@@ -273,7 +273,7 @@ codes! {
         RacksNarrow = "RACKS_NARROW",
         /// A recommended pod leaves the brokers of one rack with much more data than those of another.
         RacksUnbalanced = "RACKS_UNBALANCED",
-        /// The racks of some or all brokers are unknown, so rack spread cannot be checked.
+        /// The racks of some or all brokers are unknown, so rack spread cannot be checked. It is an error if podstripe gives such a broker a replica.
         RacksUnknown = "RACKS_UNKNOWN",
         /// The brokers are in too few racks for some partitions to take writes with acks=all while one rack is down.
         RackDependency = "RACK_DEPENDENCY",
@@ -459,6 +459,7 @@ impl FindingCode {
             | Self::NoWorkingPod
             | Self::PlanStale => &[Error, Info],
             Self::CanaryNotDeployed
+            | Self::ChangeRejected
             | Self::CreationRejected
             | Self::DirectoryNearlyFull
             | Self::DirectorySkew
@@ -496,11 +497,13 @@ impl FindingCode {
             | Self::IsolationBroken
             | Self::LimitTooLow
             | Self::MinIsrNeedsAllReplicas
+            | Self::MinIsrUnknown
             | Self::NoIsolatedPartition
             | Self::PodRacksNarrow
             | Self::QuorumAtRisk
             | Self::QuorumInPod
             | Self::RacksNarrow
+            | Self::RacksUnknown
             | Self::ReplicaLacksData => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::DiskGrowth
@@ -509,7 +512,6 @@ impl FindingCode {
             | Self::IsrUnknown
             | Self::LeaderSkew
             | Self::LittleBenefit
-            | Self::MinIsrUnknown
             | Self::MixedReplicationFactors
             | Self::NoSpareBroker
             | Self::PodDependency
@@ -519,7 +521,6 @@ impl FindingCode {
             | Self::QuorumUnknown
             | Self::RacksIncomplete
             | Self::RacksUnbalanced
-            | Self::RacksUnknown
             | Self::ReassignmentInFlight
             | Self::ReplicaSkew
             | Self::RequestTooLarge

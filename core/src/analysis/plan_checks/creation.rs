@@ -20,8 +20,8 @@ use crate::{
     limits::MAX_REQUEST_RECORDS,
     sorted_map::SortedMap,
     state::{
-        ClusterState, Coverage, Details, MIN_ISR, PartitionState, PlacementDetails, Row, TopicState,
-        Unplaced, repeated,
+        ClusterState, Coverage, Details, Fact, Leader, MIN_ISR, PartitionState, PlacementDetails, Row,
+        TopicState, Unplaced, repeated,
     },
 };
 
@@ -121,6 +121,7 @@ pub(super) fn check_creations<'c>(
             *partition > 0,
             details.allows_protected_growth,
         ));
+        review.findings.extend(creation.existing.and_then(|it| maybe_compacted(it, details, cluster)));
         if let Some(Collision { other, .. }) = collisions.get(topic) {
             let what = format!("its name collides with {other} {COLLISION_IN_PLAN}");
             review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
@@ -391,4 +392,18 @@ fn collisions<'a>(
         found.extend(alike.map(|name| (*name, Collision { other: &topic.name, exists: true })));
     }
     found.into()
+}
+
+/// Reports the growth of a topic that is listed without its configs.
+fn maybe_compacted(topic: &TopicState, details: &PlacementDetails, known: &Known<'_>) -> Option<Finding> {
+    // A topic that a what-if has created has no leader, and no other configs than those it shows.
+    let is_live = topic.partitions.first().is_some_and(|now| now.leader != Leader::Unknown);
+    let is_unknown = is_live && topic.configs.is_none() && (known.is_listing || known.lacks(Fact::Configs));
+    let message = format_args!(
+        "{}: the input does not show whether this topic is compacted, and growing such a topic leaves old values \
+         behind; add its configs, or place it with allowProtectedGrowth",
+        topic.name
+    );
+    (is_unknown && !details.allows_protected_growth)
+        .then(|| Finding::new(FindingCode::ProtectedTopic, Severity::Error, message).with_topic(&topic.name))
 }

@@ -2,9 +2,11 @@
 
 use alloc::format;
 
-use super::change::Known;
+use super::change::{Known, Purpose};
 use crate::{
-    analysis::{Finding, FindingCode, NotChecked, Review, Severity, Topics, place_of},
+    analysis::{
+        Finding, FindingCode, NotChecked, Review, Severity, Topics, doubts::may_hide_move, located, place_of,
+    },
     state::{Fact, PartitionState, Row, TopicState},
 };
 
@@ -19,29 +21,41 @@ fn may_be_inflated(topic: &TopicState, row: &Row<'_>, known: &Known<'_>) -> bool
     may_move(now) && !now.is_moving() && !topic.partitions.iter().any(proves_count)
 }
 
-/// Warns about such a row if reassignments are unknown. If the input does not say whether it has them, the check counts
-/// as skipped.
+/// Reports such a row if reassignments are unknown, or if a planner keeps more replicas than the rest of its topic. Otherwise, if
+/// the input does not say whether it has reassignments, the check counts as skipped.
 pub(super) fn check_hidden_moves(
     rows: &[Row<'_>],
     topics: &Topics<'_>,
     known: &Known<'_>,
+    purpose: Purpose,
     review: &mut Review,
 ) {
     let is_unknown = known.details.is_some_and(|details| details.lacks(Fact::Reassignments));
     if !is_unknown && !known.is_listing {
         return;
     }
-    let found =
-        rows.iter().find_map(|row| topics.get(row.topic).filter(|topic| may_be_inflated(topic, row, known)));
-    let Some(topic) = found else { return };
-    if is_unknown {
+    let mut inflated = rows
+        .iter()
+        .filter_map(|row| Some((topics.get(row.topic).filter(|it| may_be_inflated(it, row, known))?, row)));
+    let Some((first, _)) = inflated.clone().next() else { return };
+    // Only `kafka-topics` states a replication factor, and it does mark reassignments.
+    let is_hidden = |topic: &TopicState| is_unknown || topic.replication_factor.is_none();
+    // The replicas that such a move was about to remove would stay for good.
+    let kept = inflated.find(|(topic, row)| {
+        let keeps_surplus =
+            |now: &PartitionState| row.replicas.len() >= now.replicas.len() && may_hide_move(topic)(now);
+        purpose == Purpose::Plan
+            && is_hidden(topic)
+            && located(topics, row).is_some_and(|(_, now)| keeps_surplus(now))
+    });
+    if is_unknown || kept.is_some() {
         let message = format!(
             "{} may have extra replicas from a reassignment, which this input cannot show; use a snapshot",
-            topic.name
+            kept.map_or(first, |(topic, _)| topic).name
         );
-        review.findings.push(Finding::new(FindingCode::PartialView, Severity::Warning, message));
-    } else if topic.replication_factor.is_none() {
-        // Only `kafka-topics` states a replication factor, and it does mark reassignments.
+        let severity = if kept.is_some() { Severity::Error } else { Severity::Warning };
+        review.findings.push(Finding::new(FindingCode::PartialView, severity, message));
+    } else if is_hidden(first) {
         review.skip(NotChecked::REASSIGNMENTS);
     }
 }

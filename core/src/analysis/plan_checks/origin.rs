@@ -59,7 +59,7 @@ pub(crate) fn staleness(now: &PartitionState, from: &[BrokerId], target: &[Broke
 
 /// Reports each move whose partition has changed since the plan was saved. It is an error if the plan would undo
 /// another move, and not only a change of order.
-pub(super) fn stale_moves(
+pub(crate) fn stale_moves(
     moves: &[Row<'_>],
     topics: &Topics<'_>,
     details: &PlacementDetails,

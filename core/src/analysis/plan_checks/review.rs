@@ -102,7 +102,7 @@ impl Review {
         }
         review.findings.extend(known.sizes.and_then(|sizes| hollow_in_plan(&moves, &topics, sizes)));
         check_failed_replicas(&moves, &topics, known, &mut review);
-        check_hidden_moves(rows, &topics, known, &mut review);
+        check_hidden_moves(rows, &topics, known, purpose, &mut review);
         check_in_sync(&moves, &topics, known, purpose, &mut review.findings);
         let relieves_disks = ledger.relieves_fullest();
         let grader = Grader { purpose, rows: &sorted, details, topics: &topics, known, relieves_disks };

@@ -7,9 +7,10 @@ use alloc::{borrow::Cow, vec::Vec};
 use super::change::{Consent, Known, Purpose};
 use crate::{
     analysis::{
-        Finding, FindingCode, Judge, Severity, Topics, located,
+        Finding, FindingCode, Judge, Severity, Topics, known_min_isr, located,
         redundancy::{is_spread_no_worse, spans_fewer_racks},
     },
+    cluster::BrokerId,
     error::Error,
     state::{PlacementDetails, Row, missing, sort_rows},
 };
@@ -86,6 +87,15 @@ impl Grader<'_> {
                 Severity::Info
             }
 
+            // Such a broker may share its rack with another replica.
+            (Code::RacksUnknown, Plan | Validate)
+                if (self.purpose == Plan || self.details.is_creation) && self.gives_replica_to(finding) =>
+            {
+                Severity::Error
+            }
+            // The usual min ISR of 2 would block the writes to such a partition.
+            (Code::MinIsrUnknown, Plan) if self.changes_single_replica() => Severity::Error,
+
             // A saved plan was made for the current factor, so it changes it on purpose.
             (Code::ReplicationFactorChange, Apply(consent)) => unless_accepted(
                 consent.factor_change || row.is_some_and(|row| self.details.start_of(row).is_some()),
@@ -123,6 +133,27 @@ impl Grader<'_> {
             }
             _ => finding.severity,
         }))
+    }
+
+    /// Returns whether one of a finding's running brokers gets a replica.
+    fn gives_replica_to(&self, finding: &Finding) -> bool {
+        self.rows.iter().take_while(|_| !finding.brokers.is_empty()).any(|row| {
+            let before = located(self.topics, row).map_or(&[][..], |(_, now)| &now.replicas);
+            let is_new = |id: &BrokerId| !before.contains(id) && self.known.is_live(*id);
+            row.replicas.iter().any(|id| finding.brokers.contains(id) && is_new(id))
+        })
+    }
+
+    /// Returns whether a partition of a listed topic with an unknown min ISR has one replica, before or after its move.
+    fn changes_single_replica(&self) -> bool {
+        self.rows.iter().any(|row| {
+            located(self.topics, row).is_some_and(|(topic, now)| {
+                now.isr.is_some()
+                    && now.replicas != row.replicas
+                    && now.target_count().min(row.replicas.len()) == 1
+                    && known_min_isr(topic, self.known.min_isr).is_none()
+            })
+        })
     }
 
     fn has_move(&self) -> bool {

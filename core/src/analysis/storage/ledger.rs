@@ -133,15 +133,16 @@ impl Ledger {
             .filter(|percent| self.max_percent.is_none() && *percent > COMFORTABLE_PERCENT)
     }
 
-    /// Returns whether the fullest disk was over the default limit, and every disk is now emptier than that one was.
+    /// Returns whether the fullest disk was over the default limit, and no disk ends as full, or is fuller meanwhile.
     pub(crate) fn relieves_fullest(&self) -> bool {
-        let (mut before, mut now) = (0, 0);
+        let (mut before, mut now, mut peak) = (0, 0, 0);
         for (_, account) in self.accounts.iter() {
             let Some(volumes) = account.volumes.filter(|it| it.total > 0) else { continue };
             let permille = |bytes: i128| (bytes + volumes.other) * 1000 / volumes.total;
             (before, now) = (before.max(permille(account.before)), now.max(permille(account.now)));
+            peak = peak.max(permille(account.peak));
         }
-        before > i128::from(COMFORTABLE_PERCENT) * 10 && now < before
+        before > i128::from(COMFORTABLE_PERCENT) * 10 && now < before && peak <= before
     }
 
     /// Returns the disk use above which a plan has an error, in percent.

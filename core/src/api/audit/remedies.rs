@@ -236,8 +236,11 @@ impl ClusterModel<'_> {
 
 /// Returns a plan if it changes something, and nothing rules it out.
 fn accepted(planned: Reassigned) -> Result<Reassigned, Obstacle> {
-    let is_blocking = |it: &&Finding| {
-        it.severity == Severity::Error || it.severity == Severity::Warning && BLOCKING.contains(&it.code)
+    let is_blocking = |it: &&Finding| match it.severity {
+        // The planner asks for that fact.
+        Severity::Error => it.code != FindingCode::MinIsrUnknown,
+        Severity::Warning => BLOCKING.contains(&it.code),
+        Severity::Info => false,
     };
     let blocking = planned.findings.iter().find(is_blocking).map(|it| it.message.clone());
     if planned.plan.entries.is_empty() {

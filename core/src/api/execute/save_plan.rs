@@ -4,6 +4,7 @@ use alloc::string::String;
 
 use super::inputs::saved_plan_from;
 use crate::{
+    analysis::{Finding, FindingCode, Proposal, Severity},
     api::{
         model::{
             cluster::ClusterModel,
@@ -98,8 +99,24 @@ impl ClusterModel<'_> {
     }
 
     pub(crate) fn save_plan_from(&self, request: &Value) -> Result<String, Error> {
-        let (model, plan) = self.with_request(&SIGNATURE, request)?;
+        let (model, plan): (_, SavedPlan) = self.with_request(&SIGNATURE, request)?;
+        if !Top::new("", request).field().open_object(SIGNATURE.what)?.flag_or("allowErrors", false)? {
+            model.refuse_harm(&plan)?;
+        }
         Ok(model.with_starting_state(plan)?.to_json())
+    }
+
+    /// Rejects a plan from another tool that has an error, because Kafka's tool accepts a saved plan too.
+    fn refuse_harm(&self, plan: &SavedPlan) -> Result<(), Error> {
+        // A planner has checked its own plan, perhaps with other limits or on the result of an earlier one.
+        if plan.has_starting_state() || self.topics().is_none() {
+            return Ok(());
+        }
+        let findings = self.review(Proposal::new(&plan.rows(), &plan.details()), None)?.findings;
+        // A later check names a missing partition better.
+        let is_harm =
+            |it: &&Finding| it.severity == Severity::Error && it.code != FindingCode::UnknownPartition;
+        refuse_error(findings.iter().find(is_harm).map(|it| &*it.message))
     }
 
     fn with_starting_state(&self, plan: SavedPlan) -> Result<SavedPlan, Error> {

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use super::{
     flat::FlatPlacement,
     place_options::{ADD_PARTITIONS, PLACE, PlaceOptions},
-    placers::{Placers, move_from_lead},
+    placers::Placers,
     prepared::{Asked, Prepared, needs_model},
     wanted::{NewTopic, Wanted, growth, partition_count},
 };
@@ -18,6 +18,7 @@ use crate::{
     formats::{expected_bytes_in, is_cluster, refused, topic_name},
     planning::place::{
         balanced::{Loaded, place_balanced},
+        leaders::move_from_lead,
         manual::ManualTopics,
         report::PlacementCheck,
         request::{Partitions, PlaceRequest},

@@ -8,7 +8,6 @@ use crate::{
     cluster::{Broker, BrokerId},
     error::named,
     findings::{Finding, FindingCode},
-    placement::Assignment,
     planning::place::request::{Algorithm, PlaceRequest},
     reassign::{self, BalanceFn},
     state::{ids_where, is_stopped_in_unknown_rack},
@@ -101,16 +100,6 @@ fn is_spare(
         racks.len() == factor || racks.contains(&&broker.rack)
     };
     others.len() >= factor.max(1) && (!keeps_racks || others.iter().any(|it| !it.fenced) && has_racks())
-}
-
-/// Makes the first other replica the preferred leader of each partition that one of these brokers would lead.
-pub(super) fn move_from_lead(assignment: &mut Assignment, unfit: &[BrokerId]) {
-    let (start, count) = (assignment.start(), u32::try_from(assignment.partitions().len()).unwrap_or(0));
-    for row in assignment.rows_mut(start, count).take_while(|_| !unfit.is_empty()) {
-        if let Some(at) = row.iter().position(|id| !unfit.contains(id)) {
-            row.swap(0, at);
-        }
-    }
 }
 
 /// Returns the brokers of a broker's pod, or all if it has none.

@@ -19,6 +19,7 @@ use crate::{
         request::{adapter::Facts, declared::Signature, parts},
     },
     error::Error,
+    findings::FindingCode,
     formats::nothing,
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
@@ -153,6 +154,13 @@ impl ClusterModel<'_> {
         let found = self.showing_directories(plan).review(change, max_disk_percent)?;
         let Validation { mut findings, causes, not_checked, notes, disks, .. } = found;
         findings.extend(check_throttle(&rows, current, sizes, limits.throttle, Severity::Warning));
+        // Only the planner can tell some errors, such as that a drain has missed topics.
+        if let Some(error) = plan.origin.as_ref().and_then(PlanOrigin::error)
+            && findings.iter().all(|it| it.severity < Severity::Error)
+        {
+            let message = format_args!("the plan was made with an error: {error}");
+            findings.push(Finding::new(FindingCode::ChangeRejected, Severity::Error, message));
+        }
         let counts = Counts::ordered(&mut findings);
         for Batch { plan, .. } in &mut batches {
             plan.origin = PlanOrigin::guarded(plan.origin.take(), &findings);

@@ -423,6 +423,14 @@ impl ClusterModel<'_> {
                 (FindingCode::LimitTooLow | FindingCode::DrainIncomplete, Severity::Warning) if is_empty => {
                     finding.severity = Severity::Error;
                 }
+                // A running broker may be shut down next. The plan for a stopped one is a repair.
+                (FindingCode::DrainIncomplete, Severity::Warning)
+                    if !limits.partial
+                        && self.brokers().iter().any(|it| !it.fenced && finding.brokers.contains(&it.id)) =>
+                {
+                    finding.severity = Severity::Error;
+                    finding.message.push_str("; set partial to plan for the others");
+                }
                 _ => {}
             }
         }

@@ -3,6 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::{
+    analysis::{Finding, stale_moves, topics_of},
     api::{
         model::cluster::ClusterModel,
         request::{adapter::adapter, declared::Signature, parts},
@@ -52,7 +53,12 @@ impl ClusterModel<'_> {
         let goal = &details.goal;
         let own = if has_begun { Marks::default().after(goal) } else { Marks::default() };
         let undoing = self.cluster.marks.without(&own).undoing(goal, &rollback.plan);
-        rollback.plan.origin = PlanOrigin::new(plan, &undoing, &self.origin_context(details.throttle)?);
+        // The rollback would also undo whatever has changed these partitions since.
+        let mut stale = stale_moves(&plan.rows(), &topics_of(self.current()?), details);
+        stale.retain(Finding::is_problem);
+        let origin = PlanOrigin::new(plan, &undoing, &self.origin_context(details.throttle)?);
+        rollback.plan.origin = PlanOrigin::guarded(origin, &stale);
+        rollback.notes.extend(stale.into_iter().next());
         rollback.notes.splice(..0, self.notes_on(&[Part::Topics]));
         rollback.summarize();
         Ok(rollback)

@@ -67,8 +67,10 @@ impl ClusterModel<'_> {
         }
         // These risks can be removed before the plan runs, so they rule out no pod.
         for finding in &mut planned.findings {
-            use FindingCode::{DiskNearlyFull, MoveBlocksWrites, SuspectBroker};
-            if [DiskNearlyFull, MoveBlocksWrites, SuspectBroker].contains(&finding.code) {
+            use FindingCode::{DiskNearlyFull, MinIsrUnknown, MoveBlocksWrites, RacksUnknown, SuspectBroker};
+            if [DiskNearlyFull, MinIsrUnknown, MoveBlocksWrites, RacksUnknown, SuspectBroker]
+                .contains(&finding.code)
+            {
                 finding.severity = finding.severity.min(Severity::Warning);
             }
         }

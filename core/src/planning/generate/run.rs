@@ -33,13 +33,14 @@ use crate::{
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, listed, named},
     findings::FindingCode,
-    findings::{Verdict, export_obstacle, problems},
+    findings::{Severity, Verdict, export_obstacle, problems},
     formats::{self, nothing},
     placement::Spread,
     planning::export::refuse_error,
     planning::place::{
         checked::{code_in_check, merged},
         diagnostics::pods_without_rule,
+        leaders::move_from_lead,
         request::{Algorithm, PlaceRequest, TopicRequest, spread_name},
         result::Placement,
         run::{Program, Source, place_as},
@@ -108,6 +109,10 @@ pub(crate) fn generate_on(
     let (brokers, whole) =
         (request.place.brokers.clone(), request.topics.as_ref().map(|_| request.current.clone()));
     let mut generated = propose(&mut request)?;
+    let unfit_leaders = [&*marks.demoted, &marks.suspects].concat();
+    for placed in generated.proposed.topics.iter_mut().flat_map(|topic| &mut topic.outcome) {
+        move_from_lead(&mut placed.assignment, &unfit_leaders);
+    }
     let cluster =
         RuledCluster { marks, version: request.kafka_version, ..RuledCluster::new(Cluster::new(brokers)?) }
             .with_rules(checked_rules(request.place.canary.as_ref(), &request.place.rules)?)
@@ -501,6 +506,17 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Finding
             &format!("the replication factor becomes {factor}"),
             &|partition| partition.target_count() != factor,
         );
+    }
+    let is_lowered = |topic: &&TopicState| {
+        let factor = request.replication_factor.and_then(|it| usize::try_from(it).ok());
+        factor.is_some_and(|factor| topic.partitions.iter().any(|now| now.target_count() > factor))
+    };
+    if let Some(topic) = current.topics.iter().find(is_lowered).filter(|_| request.topics.is_none()) {
+        let message = format!(
+            "{} would lose replicas; to lower a replication factor, name the topics",
+            brief(&topic.name)
+        );
+        warnings.push(Finding::new(FindingCode::ReplicationFactorChange, Severity::Error, message));
     }
     let doomed: Vec<String> = current
         .topics

@@ -7,6 +7,7 @@ pub(crate) mod desired;
 pub(crate) mod diagnostics;
 pub(crate) mod exposure;
 pub(crate) mod json;
+pub(crate) mod leaders;
 pub(crate) mod manual;
 mod overview;
 pub(crate) mod report;
