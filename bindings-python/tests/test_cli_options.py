@@ -91,7 +91,6 @@ def test_the_next_steps_name_the_saved_plan():
     drain = ("drain", *FILES, "--broker-list", 0, "--topic", "t", "--save", "drain 0.json")
     step = podstripe(*drain, "--canary-interval", 0).out.partition("next: ")[2]
     assert "podstripe apply 'drain 0.json'" in step and "plan.json" not in step
-    assert podstripe("generate", *FILES).out.endswith("PODS_WITHOUT_RULE and plan again\n")
 
 
 def test_settings_with_accents_work_under_an_ascii_locale():

@@ -37,7 +37,10 @@ def codes(remarks):
 @pytest.mark.parametrize(("topic", "partition"), [("heartbeat", 0), ("heartbeat", 1), ("orders", 0), ("orders", 5)])
 def test_the_topics_beside_the_brokers_do_not_make_a_move_a_creation(one_topic, topic, partition):
     found = load(brokers=one_topic, racks=RACKS).validate(plan(topic, partition, [4, 5, 6]))
-    assert found.verdict == "fine" and "TOPIC_EXISTS" not in codes(found.notes)
+    # The listing has one partition of heartbeat, and does not show whether it may grow.
+    grows = (topic, partition) == ("heartbeat", 1)
+    assert [it.code for it in found.findings if it.severity != "info"] == ["PROTECTED_TOPIC"] * grows
+    assert "TOPIC_EXISTS" not in codes(found.notes)
     assert any("unlisted" in it.what for it in found.not_checked) == (topic == "orders")
 
 

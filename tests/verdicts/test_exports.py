@@ -546,3 +546,13 @@ def test_a_plan_of_another_tool_is_checked_before_it_is_saved():
         with pytest.raises(PlacementError, match="not exported"):
             cluster.save_plan(plan)
         assert cluster.save_plan(plan, allow_errors=True)
+
+
+def test_the_next_step_of_a_plan_with_an_error_is_not_to_save_it(command):
+    def next_step(snapshot, broker):
+        Path("now.json").write_text(snapshot)
+        report = command("drain", "--snapshot", "now.json", "--broker-list", broker)[1]
+        return " ".join(report.partition("next: ")[2].split())
+
+    assert next_step(with_lost_rule(), 4) == "resolve LEAVES_POD and plan again"
+    assert "save it with --allow-errors, and give apply --allow-fewer-racks" in next_step(with_a_lone_rack(), 2)
