@@ -179,7 +179,7 @@ test("on a cluster with a rule, a canary change repairs that rule", async () => 
   assert.equal(end.audit().isolation.holds, true);
 });
 
-test("unknown racks, a full disk, and a move that only apply refuses are errors", async () => {
+test("unknown racks, a full disk, and a move that blocks writes are errors", async () => {
   const errorsOf = async (text, brokers) =>
     textsOf((await ask("review", stateOf(loaded(text), [newChange("retire", { brokers })]))).errors, "error");
   assert.match(await errorsOf(recorded("describe.txt"), [1]), /racks are unknown/);
@@ -188,7 +188,7 @@ test("unknown racks, a full disk, and a move that only apply refuses are errors"
     const partitions = [{ partition: 0, leader: 4, replicas: [4], isr: [4] }];
     topics.push({ name: "single", configs: { "min.insync.replicas": "2" }, partitions });
   });
-  assert.equal(load(single).drain(4).counts.error, 0);
+  assert.equal(load(single).drain(4).counts.error, 1);
   assert.match(await errorsOf(single, [4]), /single-0.*acks=all/);
 });
 

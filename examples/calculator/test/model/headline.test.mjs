@@ -31,8 +31,8 @@ const summaryOf = (texts, ...changes) => ask("summary", stateOf(loaded(...texts)
 
 test("a warning that a change causes comes before one that the cluster already has", async () => {
   const retired = await summaryOf([WARNED], newChange("retire", { brokers: RACK }));
-  assert.equal(retired.headline, "Afterwards, the cluster has 8 brokers instead of 12, and 2 racks instead of 3.");
-  assert.match(retired.detail, /^(Warning|Error) in change 1: /);
+  assert.equal(retired.headline, "Change 1 has errors.");
+  assert.match(retired.detail, /^Error: .*racks/);
   const misspelled = await summaryOf([WARNED], newChange("add", { rack: "nowhere" }));
   assert.match(misspelled.headline, /4 racks instead of 3/);
   assert.match(misspelled.detail, /^Warning in change 1: /);
