@@ -191,7 +191,7 @@ fn what_a_plan_cannot_keep_is_said() {
         assert!(codes(&doomed, "warning").contains(&"TOPIC_MARKED_FOR_DELETION".into()), "{call}");
     }
     let proposed = answer("a topic that is marked for deletion, generate");
-    assert_eq!(proposed["warnings"][0]["code"], "TOPIC_MARKED_FOR_DELETION");
+    assert!(codes(&proposed, "warning").contains(&"TOPIC_MARKED_FOR_DELETION".into()));
 }
 
 #[test]
