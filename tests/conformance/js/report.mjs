@@ -80,6 +80,8 @@ function impact({ topics, brokers, ...rest }) {
 function whole(ours, line) {
   if (typeof line.answer === "string") return ours === line.answer ? null : `${ours} is not ${line.answer}`;
   if (line.answer === undefined || ours.code !== undefined) return stated(ours, line);
+  // Kafka's tool has no counterpart of the field that carries a plan's error.
+  delete ours.proposed?.podstripeOrigin;
   for (const [key, theirs] of Object.entries(line.answer)) {
     const [left, right] = [ours[key], theirs].map((value) => JSON.stringify(value));
     if (left !== right) return `${key}: ${left} is not ${right}`;

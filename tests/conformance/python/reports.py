@@ -117,6 +117,8 @@ def whole(ours: Any, line: dict[str, Any]) -> str | None:
         return None if ours == theirs else f"{ours} is not {theirs}"
     if theirs is None or "code" in ours:
         return stated(ours, line)
+    # Kafka's tool has no counterpart of the field that carries a plan's error.
+    ours.get("proposed", {}).pop("podstripeOrigin", None)
     differ = (key for key, value in theirs.items() if ours.get(key) != value)
     return next((f"{key}: {ours.get(key)} is not {theirs[key]}" for key in differ), None)
 

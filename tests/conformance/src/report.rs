@@ -155,7 +155,11 @@ fn compare(answer: Result<String, Error>, stated: &Stated<'_>) -> Result<(), Str
         }
         (Stated::Error(stated), Ok(ours)) => Err(format!("{ours} is not the error {stated}")),
         (_, Err(error)) => Err(error.to_string()),
-        (Stated::Whole(stated), Ok(ours)) => {
+        (Stated::Whole(stated), Ok(mut ours)) => {
+            // Kafka's tool has no counterpart of the field that carries a plan's error.
+            if let Some(Value::Object(plan)) = ours.get_mut("proposed") {
+                plan.remove("podstripeOrigin");
+            }
             let differs =
                 stated.as_object().into_iter().flatten().find(|(key, stated)| ours[*key] != **stated);
             differs.map_or(Ok(()), |(key, stated)| Err(format!("{key}: {} is not {stated}", ours[key])))

@@ -123,7 +123,8 @@ test("a pasted plan may be Kafka's output or a saved one, and a stale one is an 
 
   const text = snapshot();
   const cluster = load(text);
-  const creation = cluster.savePlan(cluster.place([{ name: "t", partitions: 4, replicationFactor: 3 }]));
+  const drained = cluster.after(cluster.drain(4));
+  const creation = drained.savePlan(drained.place([{ name: "t", partitions: 4, replicationFactor: 3 }]));
   const drain = newChange("plan", { text: cluster.savePlan(cluster.drain(4)) });
   const fresh = stateOf(loaded(text), [drain, newChange("plan", { text: creation })]);
   assert.equal((await page.chainOf(fresh)).end.summary.partitions, 332);
