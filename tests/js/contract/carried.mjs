@@ -5,7 +5,9 @@ const row = (partition) => {
   const replicas = [1 + (partition % 6), 1 + ((partition + 1) % 6)];
   return { partition, leader: replicas[0], replicas, isr: replicas };
 };
-const current = [{ name: "orders", partitions: [0, 1, 2, 3, 4, 5, 6, 7].map(row) }];
+const current = [
+  { name: "orders", configs: { "cleanup.policy": "delete" }, partitions: [0, 1, 2, 3, 4, 5, 6, 7].map(row) },
+];
 const canary = { pod: "canary", interval: 4 };
 const topics = [{ name: "new", partitions: 8, replicationFactor: 2 }];
 const plan = { partitions: [{ topic: "orders", partition: 0, replicas: [4, 5] }] };
@@ -21,9 +23,8 @@ const ARGUMENTS = {
   changeReplicationFactor: [{ replicationFactor: 3 }],
   canRestart: [{ broker: 1 }],
   compare: [{ choices: [{ interval: 2 }] }],
-  ...Object.fromEntries(
-    ["validate", "impact", "batches", "rollback", "savePlan", "elect"].map((it) => [it, [{ plan }]]),
-  ),
+  savePlan: [{ plan }, { allowErrors: true }],
+  ...Object.fromEntries(["validate", "impact", "batches", "rollback", "elect"].map((it) => [it, [{ plan }]])),
 };
 /** The exports that are not methods of the same name. Each takes no cluster, or has a check of its own below. */
 const OTHERS = `PlacementError default init initSync engine module.exports __esModule load diff placeJson placeFlat
