@@ -241,7 +241,7 @@ export interface BalanceLeadersRequest {
   excludeTopics?: readonly string[] | null;
   /**
    * Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
-   * unless topics are selected or excluded.
+   * unless topics are selected.
    */
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
@@ -1019,7 +1019,7 @@ export interface PlannerOptions {
   excludeTopics?: readonly string[] | null;
   /**
    * Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
-   * unless topics are selected or excluded.
+   * unless topics are selected.
    */
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
@@ -1209,7 +1209,7 @@ export interface ReassignRequest {
   excludeTopics?: readonly string[] | null;
   /**
    * Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
-   * unless topics are selected or excluded.
+   * unless topics are selected.
    */
   internalTopics?: boolean | null;
   /** The maximum number of replica moves. */

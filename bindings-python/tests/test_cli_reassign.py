@@ -114,12 +114,16 @@ class TestAGoalThatCannotBeReached:
         assert ended.err.splitlines()[-1].startswith("podstripe: no plan: 1 partition ")
         assert podstripe(*FOUR, "--reassignment-json", "--allow-errors", "--fail-on", "never") == ended
 
-    def test_names_the_output_file_that_it_leaves_alone(self, tmp_path: Path) -> None:
+    def test_leaves_no_earlier_plan_under_the_name_of_its_output(self, tmp_path: Path) -> None:
         file = tmp_path / "plan.json"
         job = (*FOUR, "--reassignment-json", "--output", file)
         assert f"podstripe: {file} was not written\n" in podstripe(*job).err and not file.exists()
         file.write_text("earlier")
-        assert f"podstripe: {file} was not changed\n" in podstripe(*job).err and file.read_text() == "earlier"
+        assert f"podstripe: {file} was not written\n" in podstripe(*job).err and not file.exists()
+        assert (tmp_path / "plan.1.json").read_text() == "earlier"
+        file.write_text("later")
+        assert podstripe(*job, "--topic", "unknown").code == 2 and not file.exists()
+        assert (tmp_path / "plan.2.json").read_text() == "later"
 
     def test_can_be_planned_in_part(self) -> None:
         ended = podstripe(*FOUR, "--partial")

@@ -77,7 +77,7 @@ export function withClusterRules(request) {
 export function withPlainRules(request) {
   const facts = storedField(request, "brokers")?.[FACTS]?.();
   if (!facts) return request;
-  const { rules = [], noRule, retiring, demoted, published = {} } = facts.settings ?? {};
+  const { rules = [], noRule, rackAware, retiring, demoted, published = {} } = facts.settings ?? {};
   const hasRule = ["canary", "rules"].some((key) => !isMissing(storedField(request, key)));
   const hasMarks = [retiring, demoted, published.drained, published.demoted, published.suspects].some(
     (it) => it?.length,
@@ -88,7 +88,8 @@ export function withPlainRules(request) {
       "cluster's method place";
     throw new PlacementError({ code: "INVALID_REQUEST", message, field: "brokers" });
   }
-  return hasRule ? request : withFields(request, noRule ? { canary: { interval: 0 } } : { rules });
+  const ruled = hasRule ? request : withFields(request, noRule ? { canary: { interval: 0 } } : { rules });
+  return rackAware === false ? withDrawn(ruled, "rackAware", () => false) : ruled;
 }
 
 /** Returns whether an object shows nothing of what it holds, as a promise, a file or one with private fields does. */

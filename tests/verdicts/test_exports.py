@@ -496,6 +496,7 @@ def test_the_bare_placer_keeps_the_rule_of_a_cluster_and_rejects_what_it_would_i
     (tmp_path / "node_modules").symlink_to(PACKAGES)
     (tmp_path / "cluster.json").write_text(healthy())
     (tmp_path / "unread.json").write_text(with_unread_rule())
+    (tmp_path / "one-unknown.json").write_text(with_one_unknown_rack())
     script = f"""
         import {{ readFileSync }} from "node:fs";
         import {{ load }} from "podstripe";
@@ -517,11 +518,13 @@ def test_the_bare_placer_keeps_the_rule_of_a_cluster_and_rejects_what_it_would_i
           outcome("cluster.json", {{ retiring: [1] }}),
           outcome("unread.json"),
           outcome("cluster.json", {{ pods, canary: {{ interval: 0 }} }}).length > 2,
+          Array.isArray(outcome("one-unknown.json", {{ rackAware: false }})),
         ]));
     """
     (tmp_path / "bare.mjs").write_text(script)
     done = subprocess.run(["node", "bare.mjs"], cwd=tmp_path, capture_output=True, text=True, check=False)
-    assert json.loads(done.stdout) == [[9, 19], "EXPORT_REFUSED", "INVALID_REQUEST", "INVALID_REQUEST", True], done
+    expected = [[9, 19], "EXPORT_REFUSED", "INVALID_REQUEST", "INVALID_REQUEST", True, True]
+    assert json.loads(done.stdout) == expected, done
 
 
 def test_generate_lets_no_demoted_broker_lead():
@@ -556,3 +559,30 @@ def test_the_next_step_of_a_plan_with_an_error_is_not_to_save_it(command):
 
     assert next_step(with_lost_rule(), 4) == "resolve LEAVES_POD and plan again"
     assert "save it with --allow-errors, and give apply --allow-fewer-racks" in next_step(with_a_lone_rack(), 2)
+
+
+def test_a_job_that_excludes_a_topic_still_moves_the_internal_ones():
+    cluster = load(healthy())
+    for job in (cluster.drain, cluster.balance_leaders):
+        moved = {move.topic for move in job([1], exclude_topics=["t0"]).moves}
+        assert "__consumer_offsets" in moved and "t0" not in moved
+        assert "__consumer_offsets" not in {it.topic for it in job([1], exclude_topics=["__consumer_offsets"]).moves}
+
+
+def test_every_placer_names_the_drained_broker_that_it_leaves_out():
+    cluster, topic = load(once_drained()), Topic("new", 24, 3)
+    for result in (cluster.place(topic), cluster.place(topic, balance=True), cluster.generate()):
+        assert [it.brokers for it in (*result.findings, *result.notes) if it.code == "UNUSABLE_BROKERS"] == [(1,)]
+
+
+def test_generate_blames_the_retiring_broker_that_it_cannot_do_without():
+    cluster = Healthy(4)
+    cluster.run(json.loads(load(cluster.snapshot()).drain(1).to_reassignment_json()))
+    generated = load(cluster.snapshot(), retiring=[1]).generate(replication_factor=4)
+    assert {it.code for it in generated.findings if it.severity == "error"} == {"DRAINED_BROKER"}
+
+
+def test_the_json_of_a_planner_converts_like_its_plan():
+    planned = load(healthy()).drain(1)
+    converted = podstripe.convert(planned.to_json(), "reassignment")
+    assert json.loads(converted)["partitions"] == json.loads(planned.to_reassignment_json())["partitions"]

@@ -393,7 +393,7 @@ def isolate(
         topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-            demotion, does so unless topics are selected or excluded.
+            demotion, does so unless topics are selected.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -466,7 +466,7 @@ def drain(
         topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-            demotion, does so unless topics are selected or excluded.
+            demotion, does so unless topics are selected.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -540,7 +540,7 @@ def fill(
         topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-            demotion, does so unless topics are selected or excluded.
+            demotion, does so unless topics are selected.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -607,7 +607,7 @@ def fix(
         topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-            demotion, does so unless topics are selected or excluded.
+            demotion, does so unless topics are selected.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -677,7 +677,7 @@ def change_replication_factor(
         topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-            demotion, does so unless topics are selected or excluded.
+            demotion, does so unless topics are selected.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -741,7 +741,7 @@ def balance_leaders(
         topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-            demotion, does so unless topics are selected or excluded.
+            demotion, does so unless topics are selected.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -798,7 +798,7 @@ def rebalance(
         topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-            demotion, does so unless topics are selected or excluded.
+            demotion, does so unless topics are selected.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.

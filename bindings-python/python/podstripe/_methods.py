@@ -328,7 +328,7 @@ class Methods(Loaded):
             topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
             internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-                demotion, does so unless topics are selected or excluded.
+                demotion, does so unless topics are selected.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -390,7 +390,7 @@ class Methods(Loaded):
             topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
             internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-                demotion, does so unless topics are selected or excluded.
+                demotion, does so unless topics are selected.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -454,7 +454,7 @@ class Methods(Loaded):
             topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
             internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-                demotion, does so unless topics are selected or excluded.
+                demotion, does so unless topics are selected.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -509,7 +509,7 @@ class Methods(Loaded):
             topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
             internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-                demotion, does so unless topics are selected or excluded.
+                demotion, does so unless topics are selected.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -568,7 +568,7 @@ class Methods(Loaded):
             topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
             internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-                demotion, does so unless topics are selected or excluded.
+                demotion, does so unless topics are selected.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -621,7 +621,7 @@ class Methods(Loaded):
             topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
             internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-                demotion, does so unless topics are selected or excluded.
+                demotion, does so unless topics are selected.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -663,7 +663,7 @@ class Methods(Loaded):
             topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
             internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
-                demotion, does so unless topics are selected or excluded.
+                demotion, does so unless topics are selected.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.

@@ -10,8 +10,10 @@ use crate::{
     state::{PlanGoal, TopicState, is_internal},
 };
 
+/// Returns the internal topics that the caller has not excluded.
 fn internal<'a>(input: &PlanInput<'a>) -> impl Iterator<Item = &'a TopicState> {
-    input.current.topics.iter().filter(|topic| is_internal(&topic.name))
+    let excluded = &input.limits.exclude_topics;
+    input.current.topics.iter().filter(|topic| is_internal(&topic.name) && !excluded.contains(&topic.name))
 }
 
 /// Returns whether the job is incomplete without the internal topics.
@@ -19,7 +21,7 @@ pub(super) fn needs_internal_topics(judge: &Judge<'_>, input: &PlanInput<'_>, st
     match input.goal {
         // A rule that exempts the internal topics asks for them to be kept out of its pod.
         Goal::Isolate => internal(input).all(|topic| judge.eligibility().exempts(&topic.name)),
-        _ if input.limits.has_topic_filter() => false,
+        _ if input.limits.topics.is_some() => false,
         // A broker that returns to service gets back what a drain or demotion took.
         _ if !(stated.empties.is_empty() && stated.demotes.is_empty() && stated.restores.is_empty()) => true,
         Goal::Fix if !input.rebalances => has_lost_replica(judge, input),

@@ -1,4 +1,4 @@
-//! The table that gives each finding of a review its severity. No caller changes one afterwards.
+//! The table that gives each finding of a review its severity.
 //!
 //! A check reports a severity that suits any change. The table has every exception.
 

@@ -11,6 +11,7 @@ use crate::{
     api::request::{
         declared::{Declared, Signature, fields},
         inputs::{details_of_input, half_from},
+        result_texts::plan_of_result,
     },
     api::{placement::export::check_export_of_text, request::parts},
     cluster::BrokerId,
@@ -121,8 +122,9 @@ pub(crate) struct Parsed {
 
 /// Like [`parse`], but loses no fact, so that the result can stand for its input.
 pub(crate) fn parsed(request: &ParseRequest<'_>) -> Result<Parsed, Error> {
-    let mut rest =
-        read_text("text", request.text, Hints { format: request.format, half: request.half, part: None })?;
+    let plan = plan_of_result("text", request.text)?;
+    let hints = Hints { format: request.format, half: request.half, part: None };
+    let mut rest = read_text("text", plan.as_deref().unwrap_or(request.text), hints)?;
     let mut document = rest.take_document();
     if let Content::Plan(plan @ Plan { origin: None, .. }) = &mut document.content
         && request.text.contains(SAVED_PLAN)

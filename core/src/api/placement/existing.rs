@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use super::{
     flat::FlatPlacement,
     place_options::{ADD_PARTITIONS, PLACE, PlaceOptions},
-    placers::Placers,
+    placers::{Placers, left_out},
     prepared::{Asked, Prepared, needs_model},
     wanted::{NewTopic, Wanted, growth, partition_count},
 };
@@ -142,21 +142,18 @@ impl ClusterModel<'_> {
             (existing, (placers.replica_bytes)(topic, existing))
         };
         let known: Vec<_> = topics.iter().map(with_bytes).collect();
-        self.cluster.judged(|judge| {
-            let totals = self.totals();
-            let facts = self.known_with_cache(judge, &limits);
-            let ledger = facts.ledger();
-            let doubts = &facts.doubts(judge, &ledger).with(&self.drained_looking(), Doubt::LooksDrained);
-            let rules = &self.cluster.rules;
-            place_balanced(
-                request,
-                manual,
-                &known,
-                &options.selection(),
-                Loaded { judge, rules, current, sizes, totals, ledger, doubts },
-                placers.balance,
-            )
-        })
+        let doubts = &self.placer_doubts(options.max_disk_percent);
+        let mut placement = self.cluster.judged(|judge| {
+            let (rules, totals) = (&self.cluster.rules, self.totals());
+            let ledger = self.known_with_cache(judge, &limits).ledger();
+            let loaded = Loaded { judge, rules, current, sizes, totals, ledger, doubts };
+            place_balanced(request, manual, &known, &options.selection(), loaded, placers.balance)
+        })?;
+        // The caller knows of the other doubts, but may take this broker for a new one.
+        let mut unused = doubts.brokers_with(Doubt::LooksDrained);
+        unused.retain(|id| placement.placed().all(|(_, topic)| !topic.assignment.flat().contains(id)));
+        placement.edit_findings(|findings| findings.extend(left_out(unused, Doubt::LooksDrained)));
+        Ok(placement)
     }
 
     /// Checks a placement now, unless it has itself all that is known and can be checked on demand.

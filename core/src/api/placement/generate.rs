@@ -1,8 +1,10 @@
 //! Reads a generate request.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
+use super::placers::omit_doubtful;
 use crate::{
+    analysis::Doubt,
     api::{
         model::{
             cluster::ClusterModel,
@@ -18,16 +20,15 @@ use crate::{
     },
     cluster::{BrokerId, BrokerOrder},
     error::{Error, ErrorCode},
-    findings::{Finding, FindingCode},
     placement::{CanarySpec, Spread},
     planning::{
         generate::{
             request::GenerateRequest,
             run::{Generated, generate_on},
         },
-        place::request::{Algorithm, PlaceRequest},
+        place::request::{Algorithm, PlaceRequest, TopicRequest},
     },
-    state::{Part, takes_replicas},
+    state::{ClusterState, Part, PartitionState, takes_replicas},
     value::{Top, Value},
 };
 
@@ -169,20 +170,16 @@ impl ClusterModel<'_> {
             ..defaults
         };
         let mut notes = self.notes_on(&[Part::Brokers, Part::Topics, Part::LogDirs]);
-        let mut broker_ids = options.broker_ids.clone();
-        if broker_ids.is_none() {
-            let drained = self.drained_looking();
-            let is_unwanted = |id| cluster.marks.is_retiring(id) || drained.contains(&id);
-            let (omitted, used): (Vec<_>, Vec<_>) = self
-                .brokers()
-                .iter()
-                .filter(|it| takes_replicas(it))
-                .map(|it| it.id)
-                .partition(|id| is_unwanted(*id));
-            broker_ids = (!omitted.is_empty()).then_some(used);
-            let what = "retiring or drained, so no replica is placed there";
-            notes.extend(Finding::info(FindingCode::UnusableBrokers, what).about(omitted));
-        }
+        let broker_ids = options.broker_ids.clone().or_else(|| {
+            let mut probe = PlaceRequest { topics: widest_topic(&current, options), ..place.clone() };
+            probe.brokers.retain(takes_replicas);
+            // Leaving out a broker with another doubt would drain it.
+            let reasons = [Doubt::Retiring, Doubt::LooksDrained];
+            let omitted = omit_doubtful(&mut probe, &self.placer_doubts(None), &reasons);
+            let used = (!omitted.is_empty()).then(|| probe.brokers.iter().map(|it| it.id).collect());
+            notes.extend(omitted);
+            used
+        });
         Ok(GenerateRequest {
             topics: options.topics_to_move.clone(),
             broker_ids,
@@ -193,6 +190,16 @@ impl ClusterModel<'_> {
             ..GenerateRequest::new(place, current)
         })
     }
+}
+
+/// Returns a topic with the highest replication factor that the plan needs, if there are topics to move.
+fn widest_topic(current: &ClusterState, options: &GenerateOptions) -> Vec<TopicRequest> {
+    let names: Option<BTreeSet<_>> = options.topics_to_move.as_ref().map(|names| names.iter().collect());
+    let moved =
+        current.topics.iter().filter(|it| names.as_ref().is_none_or(|names| names.contains(&it.name)));
+    let highest = moved.flat_map(|topic| &topic.partitions).map(PartitionState::target_count).max();
+    let factor = options.replication_factor.or_else(|| highest?.try_into().ok());
+    Vec::from_iter(factor.map(|factor| TopicRequest::new("", 1, factor)))
 }
 
 impl GenerateRequest {

@@ -53,19 +53,22 @@ pub(crate) fn omit_stopped_in_unknown_racks(request: &mut PlaceRequest) -> Optio
     omit(request, &omitted, "stopped in an unknown rack")
 }
 
-/// Leaves out the doubtful brokers that Kafka's placer would use, while enough others remain.
-pub(super) fn omit_doubtful(request: &mut PlaceRequest, doubts: &Doubts) -> Vec<Finding> {
+/// The doubts that keep a broker from new partitions. A broker with a later doubt is the lesser evil, so it counts as one
+/// of the others for those before it.
+pub(super) const AGAINST_PLACING: [Doubt; 7] = [
+    Doubt::Retiring,
+    Doubt::NoDirectory,
+    Doubt::LooksStopped,
+    Doubt::Full,
+    Doubt::LooksDrained,
+    Doubt::Suspect,
+    Doubt::Demoted,
+];
+
+/// Leaves out the brokers that have one of the `reasons`, while enough others remain.
+pub(super) fn omit_doubtful(request: &mut PlaceRequest, doubts: &Doubts, reasons: &[Doubt]) -> Vec<Finding> {
     let mut findings = Vec::new();
-    // A broker with a later doubt is the lesser evil, so it counts as one of the others for those before it.
-    for doubt in [
-        Doubt::Retiring,
-        Doubt::NoDirectory,
-        Doubt::LooksStopped,
-        Doubt::Full,
-        Doubt::LooksDrained,
-        Doubt::Suspect,
-        Doubt::Demoted,
-    ] {
+    for &doubt in reasons {
         let is_unwanted = |broker: &Broker| doubts.of(broker.id).contains(&doubt);
         // A rack whose brokers all retire is meant to go.
         let keeps_racks = request.rack_aware && doubt != Doubt::Retiring;
@@ -73,10 +76,15 @@ pub(super) fn omit_doubtful(request: &mut PlaceRequest, doubts: &Doubts) -> Vec<
             is_unwanted(it) && is_spare(request, it, &is_unwanted, keeps_racks)
         });
         request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
-        let what = format_args!("{}, so no replica is placed there", doubt.label());
-        findings.extend(Finding::info(FindingCode::UnusableBrokers, what).about(omitted));
+        findings.extend(left_out(omitted, doubt));
     }
     findings
+}
+
+/// Reports the brokers that get no replica because of a doubt.
+pub(super) fn left_out(brokers: Vec<BrokerId>, doubt: Doubt) -> Option<Finding> {
+    let what = format_args!("{}, so no replica is placed there", doubt.label());
+    Finding::info(FindingCode::UnusableBrokers, what).about(brokers)
 }
 
 /// Returns whether the wanted brokers of a broker's pod suffice for the largest replication factor.

@@ -6,11 +6,11 @@ use super::{
     defaults::{Count, Defaults},
     manual::check_brokers,
     place_options::PlaceOptions,
-    placers::{Placers, omit_doubtful},
+    placers::{AGAINST_PLACING, Placers, omit_doubtful},
     wanted::{Fitted, NewTopic, Wanted, has_file},
 };
 use crate::{
-    analysis::Doubt,
+    analysis::{Doubt, Doubts},
     api::{
         model::{cluster::ClusterModel, unknowns::Needs},
         request::{
@@ -154,14 +154,18 @@ impl ClusterModel<'_> {
         }
         let mut unfit_leaders = Vec::new();
         if placers.needs_facts && !options.balance && self.may_have_doubts() {
-            let doubts = self.cluster.judged(|judge| Ok(self.doubts(judge, options.max_disk_percent)));
-            // The check reports rules that conflict.
-            let doubts = doubts.unwrap_or_default().with(&self.drained_looking(), Doubt::LooksDrained);
-            fitted.findings.extend(omit_doubtful(&mut request, &doubts));
+            let doubts = self.placer_doubts(options.max_disk_percent);
+            fitted.findings.extend(omit_doubtful(&mut request, &doubts, &AGAINST_PLACING));
             unfit_leaders = ids_where(&request.brokers, |it| doubts.against_leading(it.id).is_some());
         }
         fitted.findings.splice(..0, take_doubts(&mut notes));
         Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, manual, unplaceable, unfit_leaders })
+    }
+
+    /// Returns the doubts that a placer considers. There are none if the rules conflict, which the check reports.
+    pub(super) fn placer_doubts(&self, max_disk_percent: Option<u32>) -> Doubts {
+        let doubts = self.cluster.judged(|judge| Ok(self.doubts(judge, max_disk_percent)));
+        doubts.unwrap_or_default().with(&self.drained_looking(), Doubt::LooksDrained)
     }
 
     /// Returns whether more is known about the brokers than Kafka's placer considers.

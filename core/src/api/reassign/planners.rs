@@ -57,7 +57,7 @@ options! {
         /// The topics to leave unchanged.
         exclude_topics: Vec<String> = NAMES,
         /// Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
-        /// unless topics are selected or excluded.
+        /// unless topics are selected.
         internal_topics: bool = FLAG,
         /// The maximum number of replica moves.
         max_moves: Option<u32> = COUNT,

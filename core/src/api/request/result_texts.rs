@@ -2,7 +2,11 @@
 
 use alloc::{borrow::Cow, string::String, vec::Vec};
 
-use crate::{error::Error, formats::has_keys, value::Value};
+use crate::{
+    error::Error,
+    formats::has_keys,
+    value::{ToJson as _, Value},
+};
 
 /// The fields of a request that take the result of a planner, of `generate`, of `rollback` or of `merge`.
 const FIELDS: [&str; 8] = ["plan", "before", "after", "current", "brokers", "inputs", "canary", "rules"];
@@ -18,7 +22,10 @@ fn opens_object(text: &str) -> bool {
 }
 
 fn is_result(value: &Value) -> bool {
-    let Value::Text(text) = value else { return false };
+    matches!(value, Value::Text(text) if is_result_text(text))
+}
+
+fn is_result_text(text: &str) -> bool {
     // Other inputs can be very large, so the quick tests come first. Every one of these results has notes.
     let is_snapshot = || text.split('"').nth(1) == Some("podstripeSnapshot");
     opens_object(text)
@@ -39,6 +46,12 @@ pub(crate) fn decoded_object<'v>(name: &str, value: &'v Value) -> Result<Cow<'v,
 /// Returns the data of a text that is a result, and any other value as it is.
 pub(crate) fn decoded_result<'v>(name: &str, value: &'v Value) -> Result<Cow<'v, Value>, Error> {
     if is_result(value) { decoded_object(name, value) } else { Ok(Cow::Borrowed(value)) }
+}
+
+/// Returns the plan as JSON, if the text is a planner's result.
+pub(crate) fn plan_of_result(name: &str, text: &str) -> Result<Option<String>, Error> {
+    let result = is_result_text(text).then(|| Value::from_json(name, text)).transpose()?;
+    Ok(result.as_ref().and_then(|it| it.at("plan")).filter(|it| !it.is_null()).map(Value::to_json))
 }
 
 /// Returns a request in which every result is data.

@@ -160,9 +160,9 @@ def drain(
 ) -> Result:
     """Move all replicas off the given brokers.
 
-    Includes internal topics, unless you select or exclude topics. Afterwards the brokers are retiring: once that is
-    recorded, no other plan gives them replicas. If another broker is empty, say whether it is new (--new-brokers or
-    --to) or drained (--retiring).
+    Includes internal topics, unless you select topics. Afterwards the brokers are retiring: once that is recorded,
+    no other plan gives them replicas. If another broker is empty, say whether it is new (--new-brokers or --to) or
+    drained (--retiring).
 
     \b
     Examples:

@@ -95,6 +95,10 @@ class OutputOptions:
         formats = [each for each in options_of(OutputOptions) if each.name.startswith("as_")]
         return only_one_of({flag_of(each): getattr(self, each.name) for each in formats})
 
+    def exported(self) -> Path | None:
+        """Returns the output file, if a tool of Kafka's would execute it."""
+        return self.output if self.as_plan or self.as_rollback or self.as_assignment or self.as_text else None
+
 
 @dataclass
 class Result:
@@ -171,6 +175,7 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
                 _save(run, result, output.save)
             except Exception:
                 set_aside(output.save)
+                set_aside(output.exported())
                 raise
             if not _finish(run, result, output):
                 return FOUND
@@ -226,6 +231,7 @@ def _finish(run: Run, result: Result, options: OutputOptions) -> bool:
         written = output
     if options.output is not None and options.output not in (written, STANDARD_INPUT):
         result.unwritten.append(options.output)
+        set_aside(options.exported())
     for path in result.unwritten:
         reason = ", because there is no plan" if result.failure is None else ""
         say(f"{path} was not {'changed' if os.path.isfile(path) else 'written'}{reason}")

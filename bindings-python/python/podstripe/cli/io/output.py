@@ -87,7 +87,7 @@ def _keep_earlier(path: Path, replacement: Path) -> None:
 
 
 def set_aside(plan: Path | None, *, is_replaced: bool = False) -> None:
-    """Renames what an earlier run has left under the name of --save, so that a script cannot take it for this run's.
+    """Renames what an earlier run has left under the name of a plan, so that a script cannot take it for this run's.
 
     That is the rollback, and also the plan if no new one replaces it."""
     if plan is None or plan == STANDARD_INPUT or not plan.name:

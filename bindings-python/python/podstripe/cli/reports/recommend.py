@@ -42,8 +42,8 @@ def write_recommendation(
     findings = list(found.findings)
     if choice and not canary and (at > 0 or found.prefers_leader_canary):
         # The result repeats the findings of the first choice, if that is advised.
-        repeated = {it.code for it in found.choices[0].findings}
-        findings = [it for it in findings if it.code not in repeated] + list(choice.findings)
+        repeated = {(it.code, it.message) for it in found.choices[0].findings}
+        findings = [it for it in findings if (it.code, it.message) not in repeated] + list(choice.findings)
     # Whether isolation is worth it matters more than any other finding.
     findings.sort(key=lambda it: (it.code != "LITTLE_BENEFIT", SEVERITIES.index(it.severity)))
     if findings or overview.not_checked:
