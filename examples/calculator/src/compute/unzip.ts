@@ -21,6 +21,8 @@ export async function unpacked(input: Input): Promise<Unpacked> {
   try {
     const bytes = new Uint8Array(await text.arrayBuffer());
     const folder = lastFolder(bytes);
+    if (folder === undefined)
+      return { inputs: [], note: `${text.name} has no pods or rule, and its plans are not loaded.` };
     const filter = ({ name, size, originalSize }: UnzipFileInfo): boolean => {
       if (SETTINGS.exec(name)?.groups?.["folder"] !== folder) return false;
       if (Math.max(size, originalSize) > MOST_BYTES) throw new Error(`its ${name} is over the limit of 1 MiB`);
@@ -38,10 +40,12 @@ export async function unpacked(input: Input): Promise<Unpacked> {
   }
 }
 
-/** Returns the folder with the settings of the last change. */
-function lastFolder(zip: Uint8Array): string {
+/** Returns the folder with the settings of the last change, or undefined for an export that has none. */
+function lastFolder(zip: Uint8Array): string | undefined {
   const found = new Set<string>();
+  let isExport = false;
   const filter = ({ name }: UnzipFileInfo): boolean => {
+    isExport ||= NUMBERED.test(name.replace(/plan\.json$/, ""));
     const folder = SETTINGS.exec(name)?.groups?.["folder"];
     if (folder !== undefined) found.add(folder);
     return false;
@@ -49,6 +53,7 @@ function lastFolder(zip: Uint8Array): string {
   unzipSync(zip, { filter });
   const numberOf = (folder: string): number => Number(NUMBERED.exec(folder)?.[1] ?? 0);
   const [last, second] = [...found].sort((left, right) => numberOf(right) - numberOf(left));
+  if (last === undefined && isExport) return undefined;
   if (last === undefined) throw new Error("it has no pods.json or podstripe.toml; unpack it to load other files");
   if (second !== undefined && numberOf(second) === numberOf(last))
     throw new Error("it has settings in several folders");

@@ -102,6 +102,18 @@ test("loaded data stays out of the history and survives a reload, and unused lin
   assert.deepEqual(model.stateOfFragment(new URL(page.url()).hash).state, await stateOn(page));
 });
 
+test("a client's properties that are typed as a topic's configs are not kept", async (context) => {
+  const page = await open(context);
+  await page.locator(".adders").getByText("Create topics").click();
+  await fill(page, "Configs, one per line", "# hunter2\nretention.ms = 5");
+  for (const line of ["ssl.key.password=hunter2", "hunter2"]) {
+    await fill(page, "Configs, one per line", `retention.ms=5\n${line}`);
+    assert.match(await textOf(page, ".form .fault"), /line 2 of the configs/);
+    assert.equal((await stateOn(page)).changes.at(-1).topics[0].configs, "retention.ms=5");
+    assert.doesNotMatch((await entryOf(page)) + (await storageOf(page)), /hunter2/);
+  }
+});
+
 test("an older link with loaded data leaves the address bar, and loses its unused lines", async (context) => {
   const { "plan.txt": text, ...files } = WITH_SECRETS;
   const link = model.linkOf(stateOf(loaded(...Object.values(files)), [newChange("plan", { text })]));

@@ -61,6 +61,8 @@ export function folderOf({ steps }: Chain, step: Chain["steps"][number], options
   if (step.change.kind === "retire") {
     const ids = step.change.brokers.join(",");
     folder.instructions.push(
+      "If you used Kafka's tools, also record that the brokers are retiring, so that no later plan fills them:",
+      ...indented([`${PUBLISH} --retiring ${ids}`]),
       `After the last change, stop the brokers ${ids}, if this lists no partition:`,
       ...indented([describeCommand(ids)]),
     );

@@ -1,6 +1,7 @@
 // The changes that place new partitions.
 import type { Cluster, Placement } from "podstripe";
 import type { ChangeOf } from "../../state/changes.js";
+import { configsOf } from "../../state/configs.js";
 import { Incomplete, rackOption, type Step } from "./step.js";
 
 export function createStep(before: Cluster, change: ChangeOf<"create">): Step {
@@ -39,17 +40,4 @@ export function seedOf(change: ChangeOf<"create" | "grow">): string {
   return String(
     [...names].reduce((hash, character) => Math.imul(hash ^ character.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5),
   );
-}
-
-/** Reads lines of `name=value`. Blank lines and comments are skipped, as in a properties file. */
-function configsOf(text: string): Record<string, string> {
-  const configs = new Map<string, string>();
-  for (const [at, line] of text.split(/\r\n?|\n/).entries()) {
-    if (/^\s*(#|$)/.test(line)) continue;
-    const [, name, value = ""] = /^\s*([^\s=]+)\s*=(.*)$/.exec(line) ?? [];
-    if (name === undefined) throw new Error(`line ${at + 1} of the configs is not name=value`);
-    if (configs.has(name)) throw new Error(`the config ${name} is given twice`);
-    configs.set(name, value.trim());
-  }
-  return Object.fromEntries(configs);
 }

@@ -1,6 +1,7 @@
 // The forms of the changes that place new partitions.
 import { html, nothing, type TemplateResult } from "lit";
 import { NewTopic } from "../../state/changes.js";
+import { keptConfigs } from "../../state/configs.js";
 import { checked } from "../../state/fields.js";
 import { amountField, checkbox, countField, textField } from "../controls/fields.js";
 import { TOPIC_LIST, suggesting } from "../picture/picture.js";
@@ -22,7 +23,7 @@ export function createForm({ page, change, edit }: Form<"create">): TemplateResu
       ${countField("Replication factor", topic.replicationFactor, (replicationFactor) => editTopic({ replicationFactor }))}
       ${amountField("Expected size (GB)", topic.bytes, 1e9, "empty", (bytes) => editTopic({ bytes }))}
       <div class="wide">
-        ${textField("Configs, one per line", topic.configs, (configs) => editTopic({ configs }), { kind: "lines", placeholder: "retention.ms=86400000" })}
+        ${textField("Configs, one per line", topic.configs, (text) => editTopic({ configs: keptConfigs(text) }), { kind: "lines", placeholder: "retention.ms=86400000" })}
         ${topics.length > 1 ? html`<button class="link" @click=${remove}>Remove topic ${at + 1}</button>` : nothing}
       </div>
     </div>`;
