@@ -66,7 +66,7 @@ export interface AddPartitionsOptions {
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -122,7 +122,7 @@ export interface ApplyStepRequest {
   unthrottled?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -207,7 +207,7 @@ export interface AuditRequest {
   skipRemedies?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -246,7 +246,7 @@ export interface BalanceLeadersRequest {
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -292,7 +292,7 @@ export interface BatchesRequest {
   unthrottled?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -331,7 +331,7 @@ export interface BlastRadiusRequest {
   voters?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -523,7 +523,7 @@ export interface DeployStepRequest {
   leaderEpochs?: Readonly<Record<string, readonly number[]>> | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -607,7 +607,7 @@ export interface ElectRequest {
   kafkaVersion?: string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -656,7 +656,7 @@ export interface ExplainRequest {
   defaultReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -723,7 +723,7 @@ export interface GenerateRequest {
   fixedStartIndex?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -797,7 +797,7 @@ export interface ImpactRequest {
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -875,7 +875,7 @@ export interface LoadOptions {
   voters?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -987,7 +987,7 @@ export interface PlaceRequest {
   clusterReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1024,7 +1024,7 @@ export interface PlannerOptions {
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1062,7 +1062,7 @@ export interface PreflightRequest {
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1087,7 +1087,7 @@ export interface ProbeStepRequest {
   thresholds?: ProbeThresholds | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1165,7 +1165,7 @@ export interface PublishStepRequest {
   current?: CurrentLike | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** The rule topic, read just now to its end. Omit it if the topic does not exist. */
   log?: {
@@ -1233,7 +1233,7 @@ export interface ReassignRequest {
   newBrokers?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1290,7 +1290,7 @@ export interface RecommendRequest {
   kafkaVersion?: string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
 }
 
@@ -1344,7 +1344,7 @@ export interface RolloutRequest {
   leaderCanaryBroker?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1363,7 +1363,7 @@ export interface RolloutSafeguards {
 export interface RulesOptions {
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1479,7 +1479,7 @@ export interface StepRequest {
   kafkaVersion?: string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1547,7 +1547,7 @@ export interface ValidateRequest {
   creates?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Further isolation rules. */
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;

@@ -498,6 +498,15 @@ export interface Settings {
   newBrokers?: number[];
   /** Whether the brokers have pods, and the caller has said that no rule applies to them. */
   noRule?: boolean;
+  /** The exemptions of a settings file that has no rule. They apply to a rule that is given or recommended later. */
+  exempt?: {
+    /** The topics that are exempt by name, sorted. */
+    topics: string[];
+    /** The prefixes of exempt topic names, sorted. */
+    prefixes: string[];
+    /** Whether Kafka's internal topics are exempt. */
+    internal: boolean;
+  };
 }
 /** An isolation rule, in the form that `rules` accepts. */
 export interface IsolationRule {

@@ -31,10 +31,10 @@ def test_a_pod_with_few_racks_fails_the_audit_and_not_each_creation():
     assert severities(cluster.after(placed).audit())["POD_RACKS_NARROW"] == "warning"
 
 
-def test_a_drain_names_the_logs_of_a_deleted_topic():
-    plan = load(BROKERS, DESCRIBE, LOG_DIRS).drain([3])
-    [note] = (it for it in plan.notes if it.code == "LISTING_MAY_BE_PARTIAL")
-    assert plan.verdict == "fine" and "the listing lacks deleted," in note.message
+def test_a_drain_does_not_take_a_fully_replicated_topic_for_deleted():
+    [finding] = load(BROKERS, DESCRIBE, LOG_DIRS).drain([3]).findings
+    assert (finding.code, finding.severity) == ("PARTIAL_VIEW", "error")
+    assert "the listing lacks deleted," in finding.message
 
 
 @pytest.mark.parametrize("unlisted", [["__consumer_offsets"], ["a", "b"]])

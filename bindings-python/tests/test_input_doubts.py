@@ -100,9 +100,13 @@ def test_the_extra_replicas_of_an_unlisted_reassignment_are_not_kept_silently():
 
 
 def test_a_listing_that_is_cut_inside_a_replica_list_gives_no_fine_plan():
-    cluster = load(described([("1,2,3", "1,2,3")]).partition(",3")[0], brokers=BROKERS)
-    for broker in (2, 3):
-        assert "seems to be cut off" in warnings(cluster.drain(broker))["PARTIAL_VIEW"]
+    text = described([("1,2,3", "1,2,3"), ("2,1,34", "2,1,34")])
+    # The second cut leaves three replicas, of which the last has the wrong id.
+    for end in (",34", "4"):
+        cluster = load(text[: text.rindex("\tIsr")].removesuffix(end), brokers=BROKERS)
+        assert any("seems to be cut off" in it.message for it in cluster.audit().findings)
+        planned = cluster.drain(2)
+        assert planned.counts["error"] and all(move.partition == 0 for move in planned.moves)
 
 
 @pytest.mark.parametrize(

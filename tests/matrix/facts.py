@@ -43,6 +43,7 @@ FACTS = {
     "demoted": lambda it: settings(it).get("demoted") == [2],
     "new broker": lambda it: settings(it).get("newBrokers") == [1],
     "no rule": lambda it: settings(it).get("noRule") is True,
+    "later exemption": lambda it: settings(it).get("exempt", {}).get("internal") is True,
     "replicas": lambda it: sorted(second_partition(it).get("replicas", ())) == [4, 5, 6],
     "leader": lambda it: second_partition(it).get("leader") == 4,
     "isr": lambda it: sorted(second_partition(it).get("isr", ())) == [4, 5],
@@ -95,5 +96,6 @@ FIELDS = {
         "demoted": "demoted",
         "newBrokers": "new broker",
         "noRule": "no rule",
+        "exempt": "later exemption",
     },
 }

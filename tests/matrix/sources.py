@@ -150,9 +150,13 @@ SOURCES = {
     ),
     "snapshot without a rule": Source(
         json.dumps(
-            {"podstripeSnapshot": 6, "settings": {"rules": [], "noRule": True}, "brokers": json.loads(own_brokers())}
+            {
+                "podstripeSnapshot": 6,
+                "settings": {"rules": [], "noRule": True, "exempt": {"internal": True}},
+                "brokers": json.loads(own_brokers()),
+            }
         ),
-        "pod, no rule",
+        "pod, no rule, later exemption",
         "brokers",
         "snapshot",
     ),

@@ -586,3 +586,24 @@ def test_the_json_of_a_planner_converts_like_its_plan():
     planned = load(healthy()).drain(1)
     converted = podstripe.convert(planned.to_json(), "reassignment")
     assert json.loads(converted)["partitions"] == json.loads(planned.to_reassignment_json())["partitions"]
+
+
+def test_a_fill_by_rack_leaves_a_retiring_broker_empty():
+    cluster = load(once_drained(), retiring=[1]).add_brokers([10], rack="b")
+    assert {broker for move in cluster.fill(rack="b").moves for broker in move.added} <= {4, 7, 10}
+    assert 1 in {broker for move in cluster.fill([1]).moves for broker in move.added}
+
+
+def test_recommend_avoids_a_drained_broker():
+    choices = load(once_drained()).recommend().choices
+    assert choices and not any(1 in it.pod_brokers for it in choices)
+
+
+def test_the_exemptions_of_settings_without_a_rule_apply_to_a_later_rule():
+    settings = 'exempt-topic = ["t0"]\n'
+    loaded = load(healthy(), settings)
+    for cluster in (loaded, load(loaded.to_json()), pickle.loads(pickle.dumps(loaded))):
+        assert "t0" in cluster.recommend().choices[0].rule.exempt.topics
+    [rule] = load(healthy(), settings, pods=PODS, canary=Canary("canary", 10)).rules
+    assert list(rule.exempt.topics) == ["t0"]
+    assert '"t0"' not in loaded.to_json(redact=True)

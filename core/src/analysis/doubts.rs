@@ -26,7 +26,7 @@ pub(crate) enum Doubt {
     /// A held or failed deployment has found a risk there.
     Suspect,
     Retiring,
-    /// It has no mark, but seems to have been emptied on purpose. Only placers consider this.
+    /// It has no mark, but seems to have been emptied on purpose. Only the placers and `recommend` consider this.
     LooksDrained,
     /// It may get replicas, but no leadership.
     Demoted,

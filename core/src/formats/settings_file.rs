@@ -139,6 +139,13 @@ impl SettingsFile {
         Ok(names)
     }
 
+    fn exemptions(&self, source: &str) -> Result<Exemptions, Error> {
+        let has_internal = self.get("exempt-internal-topics") == Some("true");
+        Ok((if has_internal { Exemptions::INTERNAL } else { Exemptions::NONE })
+            .with_topics(&self.topic_names(source, "exempt-topic")?)
+            .with_prefixes(&self.topic_names(source, "exempt-prefix")?))
+    }
+
     /// Returns the rules, which are empty for an interval of 0, or `None` if the file sets no interval.
     fn rules(&self, source: &str) -> Result<Option<IsolationRules>, Error> {
         let pod = self.get("canary-name");
@@ -147,10 +154,7 @@ impl SettingsFile {
             return pod
                 .map_or(Ok(None), |pod| Err(refused(source, ErrorCode::InvalidConfig, what, &quoted(pod))));
         };
-        let has_internal = self.get("exempt-internal-topics") == Some("true");
-        let exempt = (if has_internal { Exemptions::INTERNAL } else { Exemptions::NONE })
-            .with_topics(&self.topic_names(source, "exempt-topic")?)
-            .with_prefixes(&self.topic_names(source, "exempt-prefix")?);
+        let exempt = self.exemptions(source)?;
         let rule = CanarySpec { pod: pod.unwrap_or(DEFAULT_CANARY_POD).into(), interval }.rule();
         Ok(Some(IsolationRules::new(Vec::from_iter(rule.map(|rule| exempting(rule, exempt))))?))
     }
@@ -165,6 +169,10 @@ impl SettingsFile {
             kafka_version: self.get("kafka-version").map(Into::into),
             cluster_id: self.get("cluster-id").map(Into::into),
         };
+        if facts.pending.overrides.rules.is_none() {
+            facts.snapshot.settings.exempt =
+                Some(self.exemptions(source)?).filter(|it| *it != Exemptions::NONE);
+        }
         let ids = |name| {
             self.get(name).map_or(Ok(Vec::new()), |list| {
                 broker_ids(&format!("{source}: {name}"), list.trim(), ',', MAX_BROKERS)
@@ -182,7 +190,7 @@ impl SettingsFile {
             matches!(
                 *name,
                 "bootstrap-server" | "command-config" | "brokers" | "racks" | "balance" | "ignore"
-            ) || name.starts_with("exempt-") && self.get("canary-interval").is_none()
+            )
         };
         let names: Vec<&str> = self.values.keys().copied().filter(is_skipped).collect();
         (!names.is_empty()).then(|| {

@@ -55,17 +55,17 @@ impl Names {
         self.0.get(name).cloned().unwrap_or_default()
     }
 
-    /// Returns a rule that exempts the same topics under their new names.
-    fn in_rule(&self, rule: &IsolationRule) -> IsolationRule {
-        let internal = rule.matcher.exemptions().has_internal();
-        let exempt = if internal { Exemptions::INTERNAL } else { Exemptions::NONE };
-        let given = rule.matcher.exemptions();
+    /// Returns exemptions for the same topics under their new names.
+    fn in_exemptions(&self, given: &Exemptions) -> Exemptions {
+        let exempt = if given.has_internal() { Exemptions::INTERNAL } else { Exemptions::NONE };
         let named = self.0.iter().filter(|(old, _)| given.contains(old) && !exempt.contains(old));
         let named: Vec<&str> = named.map(|(_, new)| new.as_str()).collect();
-        IsolationRule {
-            pod: rule.pod.clone(),
-            matcher: rule.matcher.clone().with_exemptions(exempt.with_topics(&named)),
-        }
+        exempt.with_topics(&named)
+    }
+
+    fn in_rule(&self, rule: &IsolationRule) -> IsolationRule {
+        let exempt = self.in_exemptions(rule.matcher.exemptions());
+        IsolationRule { pod: rule.pod.clone(), matcher: rule.matcher.clone().with_exemptions(exempt) }
     }
 }
 
@@ -124,6 +124,7 @@ impl ClusterFacts<'_> {
                 .unwrap_or_default()
         };
         settings.rules = renamed(&settings.rules);
+        settings.exempt = settings.exempt.as_ref().map(|it| topics.in_exemptions(it));
         if let Some(published) = &mut settings.published {
             (published.rules, published.by, published.at) = (renamed(&published.rules), None, None);
             published.problem = published.problem.as_ref().map(|_| "the reason is left out".into());

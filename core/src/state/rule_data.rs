@@ -53,7 +53,7 @@ pub(crate) struct RuleData<'a> {
 #[derive(Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Exemptions")]
-struct ExemptionsData<'a> {
+pub(crate) struct ExemptionsData<'a> {
     /// The topics that are exempt by name, sorted.
     topics: &'a [String],
     /// The prefixes of exempt topic names, sorted.
@@ -71,13 +71,24 @@ impl<'a> From<&'a IsolationRule> for RuleData<'a> {
             pod,
             interval: matcher.every(),
             ranges: matcher.as_ranges().map(|all| all.iter().map(|it| [id(it.start), id(it.end)]).collect()),
-            exempt: exempt.map(|it| ExemptionsData {
-                topics: it.topics(),
-                prefixes: it.prefixes(),
-                internal: it.has_internal(),
-            }),
+            exempt: exempt.map(ExemptionsData::from),
         }
     }
+}
+
+impl<'a> From<&'a Exemptions> for ExemptionsData<'a> {
+    fn from(exempt: &'a Exemptions) -> Self {
+        Self { topics: exempt.topics(), prefixes: exempt.prefixes(), internal: exempt.has_internal() }
+    }
+}
+
+/// Serializes exemptions, for `serialize_with`.
+#[expect(clippy::ref_option, reason = "serde passes a reference to the field")]
+pub(crate) fn as_exemptions<S: Serializer>(
+    exempt: &Option<Exemptions>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    exempt.as_ref().map(ExemptionsData::from).serialize(serializer)
 }
 
 /// Serializes a rule, for `serialize_with`.

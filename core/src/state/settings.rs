@@ -5,12 +5,12 @@ use serde::Serialize;
 
 use super::{
     ClusterState, Marks, Published, missing,
-    rule_data::{as_rules, rules_text},
+    rule_data::{as_exemptions, as_rules, rules_text},
 };
 use crate::{
     cluster::{Broker, BrokerId},
     findings::{Finding, FindingCode},
-    placement::{IsolationRules, RULE_TOPIC},
+    placement::{Exemptions, IsolationRules, RULE_TOPIC},
 };
 
 /// The rules and settings that a cluster was loaded with.
@@ -44,6 +44,10 @@ pub struct Settings {
     /// Whether the brokers have pods, and the caller has said that no rule applies to them.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub no_rule: bool,
+    /// The exemptions of a settings file that has no rule. They apply to a rule that is given or recommended later.
+    #[serde(serialize_with = "as_exemptions", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<super::rule_data::ExemptionsData<'static>>"))]
+    pub exempt: Option<Exemptions>,
 }
 
 impl Settings {
@@ -81,6 +85,7 @@ impl Settings {
             self.rules = later.rules;
         }
         self.no_rule = (self.no_rule || later.no_rule) && !self.has_rules();
+        self.exempt = later.exempt.or(self.exempt.take());
         self.published = later.published.or(self.published.take());
         differs
     }

@@ -321,11 +321,12 @@ def test_a_rule_is_published_and_kept_over_tls_with_scram(kafka):
         assert set(first) <= set(PODS["stable"]) and set(second) <= set(PODS["canary"])
         assert "done: created topic new" in run("apply", "new.json", "--yes")
         for user in ("reader", "narrow"):
-            assert "RULE_UNKNOWN: the cluster's rule is unknown" in run(*place, user=user)
+            assert "the cluster's rule is unknown" in run(*place, user=user, status=2)
         check_node_as_restricted_users(kafka)
         acl = AclBinding("TOPIC", "__podstripe_rule", "LITERAL", "User:reader", "*", "READ", "ALLOW")
         kafka.complete("create_acls", [acl])
-        until("the ACL is in effect", lambda: "RULE_UNKNOWN" not in run(*place, user="reader"))
+        as_reader = {"server": kafka.address("SASL"), "properties": login("reader", "PLAIN")}
+        until("the ACL is in effect", lambda: kafka.run(*place, **as_reader).returncode == 0)
     finally:
         kafka.complete("delete_topics", [name for name in ("__podstripe_rule", "new") if name in topics()])
         until("the topics are deleted", lambda: not topics().keys() & {"__podstripe_rule", "new"})

@@ -7,7 +7,7 @@ from .._answer import NO_ROWS, NOT_SET, Answer, Record, Rows, with_rows
 from .._keyed import with_key
 from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall, _Text
 from .._pickles import former_class, with_added_fields
-from .._types import UNKNOWN, Rule, Unknown
+from .._types import UNKNOWN, Exemptions, Rule, Unknown
 from .enums import (
     ActionKind,
     Direction,
@@ -178,6 +178,8 @@ class Settings(Record):
     """The brokers that `add_brokers` has added, so that planners use them without asking."""
     no_rule: bool | None = None
     """Whether the brokers have pods, and the caller has said that no rule applies to them."""
+    exempt: Exemptions | None = None
+    """The exemptions of a settings file that has no rule. They apply to a rule that is given or recommended later."""
 
 
 @with_added_fields

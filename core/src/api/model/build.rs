@@ -78,6 +78,7 @@ impl<'a> ClusterModel<'a> {
             min_isr: settings.min_insync_replicas,
             new_brokers: settings.new_brokers,
             no_rule: settings.no_rule,
+            exempt: settings.exempt,
             kafka_version,
             details: Arc::new(snapshot),
             topics,

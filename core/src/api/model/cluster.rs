@@ -9,7 +9,7 @@ use crate::{
     error::{Error, ErrorCode},
     findings::{Finding, FindingCode},
     formats::{Readers, missing_part, nothing, refused},
-    placement::{IsolationRule, IsolationRules},
+    placement::{Exemptions, IsolationRule, IsolationRules},
     planning::ruled_cluster::RuledCluster,
     spelling::Name,
     state::{
@@ -73,6 +73,8 @@ pub struct ClusterModel<'a> {
     pub(crate) new_brokers: Vec<BrokerId>,
     /// Whether the caller has said that the pods have no rule.
     pub(super) no_rule: bool,
+    /// The exemptions of a settings file that has no rule.
+    pub(crate) exempt: Option<Exemptions>,
     pub(crate) scope: Scope,
     pub(crate) notes: PartNotes,
     /// Notes that every result lists, such as those about a plan.
@@ -106,6 +108,7 @@ impl<'a> ClusterModel<'a> {
             min_isr: None,
             new_brokers: Vec::new(),
             no_rule: false,
+            exempt: None,
             scope: Scope::default(),
             notes: PartNotes::default(),
             other_notes: Vec::new(),
@@ -202,6 +205,7 @@ impl<'a> ClusterModel<'a> {
             demoted,
             new_brokers: self.new_brokers.clone(),
             no_rule: self.no_rule,
+            exempt: self.exempt.clone(),
             rules: self.cluster.rules.clone(),
             rack_aware: (!self.cluster.rack_aware).then_some(false),
             min_insync_replicas: self.min_isr,
@@ -257,6 +261,7 @@ impl<'a> ClusterModel<'a> {
             min_isr: self.min_isr,
             new_brokers: self.new_brokers.clone(),
             no_rule: self.no_rule,
+            exempt: self.exempt.clone(),
             scope: self.scope,
             readers: self.readers,
         }

@@ -4,7 +4,9 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::cluster::ClusterModel;
 use crate::{
-    analysis::{Finding, FindingCode, Severity, Topics, located, lost_quorum, unknowns, with_replicas},
+    analysis::{
+        Doubt, Doubts, Finding, FindingCode, Severity, Topics, located, lost_quorum, unknowns, with_replicas,
+    },
     cluster::BrokerId,
     error::{Error, are, listed, named},
     reassign::Limits,
@@ -156,6 +158,12 @@ impl ClusterModel<'_> {
         })
     }
 
+    /// Returns the doubts that matter for choosing brokers. There are none if the rules conflict, which the check reports.
+    pub(crate) fn placer_doubts(&self, max_disk_percent: Option<u32>) -> Doubts {
+        let doubts = self.cluster.judged(|judge| Ok(self.doubts(judge, max_disk_percent)));
+        doubts.unwrap_or_default().with(&self.drained_looking(), Doubt::LooksDrained)
+    }
+
     /// Returns whether the topics are the output of a tool that should list `__consumer_offsets`, and does not.
     pub(crate) fn lacks_offsets_topic(&self) -> bool {
         self.coverage() == Coverage::Unstated
@@ -182,9 +190,8 @@ impl ClusterModel<'_> {
         // A filter rarely selects internal topics along with others. Beside such a listing, logs on too few brokers for
         // any listed replication factor are what a deletion has left on the brokers that were down.
         if 0 < ordinary && ordinary < topics.len() && !doubtful.is_empty() {
-            let factors = topics.iter().flat_map(|topic| &topic.partitions).map(|now| now.replicas.len());
-            let lowest = factors.min().unwrap_or(0);
-            doubtful.retain(|name| is_internal(name) || self.brokers_with_logs_of(name) >= lowest);
+            let lowest = self.lowest_factor();
+            doubtful.retain(|name| is_internal(name) || self.brokers_with_logs_of(name).len() >= lowest);
         }
         // The logs of one topic, or of a tenth as many as are listed, are also more likely left over from a deletion.
         let are_few =
@@ -194,9 +201,26 @@ impl ClusterModel<'_> {
         Some(format!("the log directories hold topics that the listing lacks, such as {}", brief(name)))
     }
 
-    fn brokers_with_logs_of(&self, topic: &str) -> usize {
+    fn lowest_factor(&self) -> usize {
+        let topics = self.topics().into_iter().flat_map(|state| &state.topics);
+        topics.flat_map(|topic| &topic.partitions).map(|now| now.replicas.len()).min().unwrap_or(0)
+    }
+
+    fn brokers_with_logs_of(&self, topic: &str) -> BTreeSet<BrokerId> {
         let sizes = self.read_sizes().unwrap_or(&NO_SIZES);
-        sizes.logs_of(topic).iter().map(|log| sizes.broker_of(log)).collect::<BTreeSet<_>>().len()
+        sizes.logs_of(topic).iter().map(|log| sizes.broker_of(log)).collect()
+    }
+
+    /// Returns a note if a broker to drain has logs of an unlisted topic, which is on enough brokers to be in use.
+    pub(crate) fn unlisted_topic_on(&self, drained: &[BrokerId]) -> Option<Finding> {
+        let lowest = self.lowest_factor();
+        let name = self.unlisted_topics().into_iter().find(|name| {
+            let hosts = self.brokers_with_logs_of(name);
+            hosts.len() >= lowest && drained.iter().any(|id| hosts.contains(id))
+        })?;
+        let message =
+            format_args!("the listing lacks {}, whose logs would stay; {LIST_ALL_TOPICS}", brief(name));
+        Some(Finding::note(FindingCode::PartialView, message))
     }
 
     /// Returns the topics that have logs, and that the listing lacks.

@@ -10,7 +10,6 @@ use super::{
     wanted::{Fitted, NewTopic, Wanted, has_file},
 };
 use crate::{
-    analysis::{Doubt, Doubts},
     api::{
         model::{cluster::ClusterModel, unknowns::Needs},
         request::{
@@ -160,12 +159,6 @@ impl ClusterModel<'_> {
         }
         fitted.findings.splice(..0, take_doubts(&mut notes));
         Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, manual, unplaceable, unfit_leaders })
-    }
-
-    /// Returns the doubts that a placer considers. There are none if the rules conflict, which the check reports.
-    pub(super) fn placer_doubts(&self, max_disk_percent: Option<u32>) -> Doubts {
-        let doubts = self.cluster.judged(|judge| Ok(self.doubts(judge, max_disk_percent)));
-        doubts.unwrap_or_default().with(&self.drained_looking(), Doubt::LooksDrained)
     }
 
     /// Returns whether more is known about the brokers than Kafka's placer considers.

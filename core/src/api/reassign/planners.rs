@@ -5,7 +5,7 @@ use core::num::{NonZeroU16, NonZeroU64};
 
 use crate::{
     analysis::{
-        DiskLimits, FindingCode, InputFindings, Judge, Known, NotChecked, Severity, check_throttle,
+        DiskLimits, Finding, FindingCode, InputFindings, Judge, Known, NotChecked, Severity, check_throttle,
         failed_directories,
     },
     api::{
@@ -194,9 +194,9 @@ impl ClusterModel<'_> {
     }
 
     /// Moves replicas onto the selected brokers, such as new ones, until they match the others. A retiring or demoted
-    /// one returns to service.
+    /// one returns to service if its id is given, or if its whole rack or pod is out of service.
     pub fn fill(&self, brokers: &Failing, options: &PlanOptions) -> Result<Reassigned, Error> {
-        self.run(&self.task(Goal::Fill(self.select(brokers)?), options)?)
+        self.run(&self.task(Goal::Fill(self.select_to_fill(brokers)?), options)?)
     }
 
     /// Replaces duplicate replicas and those on unregistered brokers, and maximizes rack spread.
@@ -246,7 +246,9 @@ impl ClusterModel<'_> {
             _,
             ((Option<Failing>, _), PlanOptions),
         ) = self.with_request(signature, request)?;
-        let selected = selection.map(|brokers| model.select(&brokers)).transpose()?;
+        let select =
+            if purpose == Purpose::Fill { ClusterModel::select_to_fill } else { ClusterModel::select };
+        let selected = selection.map(|brokers| select(&model, &brokers)).transpose()?;
         let no_selection =
             || missing("brokerIds", format_args!("one of pod, rack and {}", Name("brokerIds")));
         let no_factor = || missing("replicationFactor", "the replication factor");
@@ -271,6 +273,15 @@ impl ClusterModel<'_> {
     fn select(&self, brokers: &Failing) -> Result<Vec<BrokerId>, Error> {
         let current = self.current()?;
         Ok(brokers.resolve(&self.listed_brokers()?.cluster, current)?.brokers)
+    }
+
+    /// Like [`select`](Self::select), but a rack or pod stands only for its brokers that are in service, if it has any.
+    fn select_to_fill(&self, brokers: &Failing) -> Result<Vec<BrokerId>, Error> {
+        let (mut ids, marks) = (self.select(brokers)?, &self.cluster.marks);
+        if !matches!(brokers, Failing::Brokers(_)) && !ids.iter().all(|id| marks.can_restore(*id)) {
+            ids.retain(|id| !marks.can_restore(*id));
+        }
+        Ok(ids)
     }
 
     pub(in crate::api) fn task(&self, goal: Goal, options: &PlanOptions) -> Result<Task, Error> {
@@ -388,14 +399,21 @@ impl ClusterModel<'_> {
         };
         planned.notes.splice(..0, self.notes_needing(needs, &PARTS));
         // The broker would keep the replicas of the other topics, and might then be shut down.
-        if matches!(goal, Goal::Drain(_))
+        if let Goal::Drain(brokers) = goal
             && needs == Needs::AllTopics
             && !limits.partial
             && planned.unreachable.is_empty()
-            && (self.coverage() == Coverage::Partial || self.lacks_offsets_topic())
         {
-            let partial_views = planned.notes.iter_mut().filter(|it| it.code == FindingCode::PartialView);
-            partial_views.for_each(|note| note.severity = Severity::Error);
+            let lacks_topics = self.coverage() == Coverage::Partial || self.lacks_offsets_topic();
+            for note in &mut planned.notes {
+                if note.code == FindingCode::PartialView && lacks_topics {
+                    note.severity = Severity::Error;
+                } else if note.code == FindingCode::ListingMayBePartial
+                    && let Some(unlisted) = self.unlisted_topic_on(brokers)
+                {
+                    *note = Finding { severity: Severity::Error, ..unlisted };
+                }
+            }
         }
         let may_omit_topics = match self.coverage() {
             Coverage::Unstated => needs == Needs::AllTopics,

@@ -113,7 +113,7 @@ impl ClusterModel<'_> {
         let max_exposure_percent = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
         let setup = trial::Setup { pod, exemptions: &exemptions, max_disk_percent: options.max_disk_percent };
         let Outcome { mut found, additions } = ruled.judged(|judge| {
-            let doubts = self.doubts(judge, None);
+            let doubts = self.placer_doubts(None);
             let mut avoided = ids_where(self.brokers(), |it| {
                 judge.takes_replicas(it.id) && doubts.against_leading(it.id).is_some()
             });
@@ -227,7 +227,7 @@ impl ClusterModel<'_> {
         }
         let more = &options.also_exempt;
         let none = Exemptions::NONE;
-        let given = rule.map_or(&none, |rule| rule.matcher.exemptions());
+        let given = rule.map(|rule| rule.matcher.exemptions()).or(self.exempt.as_ref()).unwrap_or(&none);
         let listed = self.topics().into_iter().flat_map(|state| &state.topics);
         let topics: Vec<&str> = listed
             .filter(|topic| is_shared(&topic.name, Some(topic)))

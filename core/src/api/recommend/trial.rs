@@ -77,8 +77,7 @@ impl ClusterModel<'_> {
         let options = ImpactOptions::default().exposed_brokers(members.to_vec());
         let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;
         let exposure = exposure.unwrap_or_default();
-        let doubtful =
-            self.cluster.judged(|judge| Ok(doubtful_members(&self.doubts(judge, None), members)))?;
+        let doubtful = doubtful_members(&self.placer_doubts(None), members);
         let mut findings = summarized(planned.findings.drain(..).chain(preflight.findings).chain(doubtful));
         let without =
             preflight.exposure.into_iter().filter(|topic| !topic.exempt && topic.isolated.part == 0);

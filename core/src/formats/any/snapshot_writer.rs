@@ -135,6 +135,7 @@ fn write(
     let version = if snapshot.settings.published.as_ref().is_some_and(|it| !it.deployments.is_empty())
         || !snapshot.settings.new_brokers.is_empty()
         || snapshot.settings.no_rule
+        || snapshot.settings.exempt.is_some()
     {
         6
     } else if !write_rates.is_empty() {

@@ -101,8 +101,11 @@ pub fn parse_describe(source: &str, text: &str, notes: &mut Vec<Finding>) -> Res
         topic.partial = topic.partition_count.is_none();
     }
     skipped.note(notes);
-    if let Some(topic) = state.topics.iter().find(|topic| has_cut_line(topic)) {
-        let message = format_args!("a line of {} seems to be cut off, so it lacks replicas", topic.name);
+    if let Some(topic) = state.topics.iter_mut().find(|topic| has_cut_line(topic)) {
+        // A plan would take the remaining replicas for all.
+        topic.partitions.pop();
+        let message =
+            format_args!("a line of {} seems to be cut off, so its partition is left out", topic.name);
         notes.push(Finding::note(FindingCode::PartialView, message));
     }
     if !ignored.is_empty() {
@@ -115,12 +118,14 @@ pub fn parse_describe(source: &str, text: &str, notes: &mut Vec<Finding>) -> Res
     Ok(state)
 }
 
-/// Returns whether the last partition has too few replicas, and lacks the ISR that Kafka prints after them.
+/// Returns whether the last partition lacks the ISR that Kafka prints after the replicas, although it has too few of them
+/// or another partition has its ISR.
 fn has_cut_line(topic: &TopicState) -> bool {
     let Some((last, factor)) = topic.partitions.last().zip(topic.replication_factor) else { return false };
     last.leader != Leader::Unknown
         && last.isr.is_none()
-        && last.replicas.len() < factor.unsigned_abs() as usize
+        && (last.replicas.len() < factor.unsigned_abs() as usize
+            || topic.partitions.iter().any(|other| other.isr.is_some()))
 }
 
 /// Whether the line is one of the listing, readable or not.

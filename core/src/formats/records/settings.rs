@@ -1,13 +1,17 @@
 //! Reads the settings of a snapshot.
 
-use super::{fields::ids_in, published::published_from, rules::rules_in};
+use super::{
+    fields::ids_in,
+    published::published_from,
+    rules::{exemptions_from, rules_in},
+};
 use crate::{
     error::{Error, ErrorCode},
     state::Settings,
     value::Field,
 };
 
-/// Reads `{rules, rackAware, minInsyncReplicas, published, retiring, demoted, newBrokers, noRule}`.
+/// Reads `{rules, rackAware, minInsyncReplicas, published, retiring, demoted, newBrokers, noRule, exempt}`.
 pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
     let known = [
         "rules",
@@ -18,6 +22,7 @@ pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
         "demoted",
         "newBrokers",
         "noRule",
+        "exempt",
     ];
     let object = field.object("a settings object", &known)?;
     Ok(Settings {
@@ -33,5 +38,6 @@ pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
         demoted: ids_in(&object, "demoted")?,
         new_brokers: ids_in(&object, "newBrokers")?,
         no_rule: object.flag_or("noRule", false)?,
+        exempt: object.get("exempt")?.as_ref().map(exemptions_from).transpose()?,
     })
 }

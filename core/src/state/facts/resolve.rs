@@ -16,7 +16,7 @@ use crate::{
     cluster::Rack,
     error::{Error, ErrorCode, count_of, listed, named, refused},
     findings::{Finding, FindingCode},
-    placement::{IsolationRules, RULE_TOPIC},
+    placement::{Exemptions, IsolationRules, RULE_TOPIC},
     sorting::keep_only,
     state::{
         ANY_DIR, BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, DeclaredRule, Fact, MIN_ISR, Part, Published,
@@ -264,7 +264,10 @@ impl ClusterFacts<'_> {
         settings.rack_aware = rack_aware.or(settings.rack_aware);
         settings.min_insync_replicas = min_isr.or(settings.min_insync_replicas);
         self.snapshot.kafka_version = kafka_version.or(self.snapshot.kafka_version.take());
-        let Some(rules) = rules else { return };
+        let Some(mut rules) = rules else { return };
+        if let Some(exempt) = settings.exempt.take_if(|_| !rules.as_slice().is_empty()) {
+            rules = with_default_exemptions(&rules, &exempt);
+        }
         self.other_notes.extend(replacement_note(&settings.rules, &rules));
         settings.rules = rules;
         settings.no_rule =
@@ -299,4 +302,14 @@ impl ClusterFacts<'_> {
             self.snapshot.unknown.retain(|unknown| unknown.what != Fact::Configs);
         }
     }
+}
+
+/// Gives these exemptions to the rules that have none.
+fn with_default_exemptions(rules: &IsolationRules, exempt: &Exemptions) -> IsolationRules {
+    let mut rules = rules.as_slice().to_vec();
+    for rule in rules.iter_mut().filter(|it| *it.matcher.exemptions() == Exemptions::NONE) {
+        rule.matcher = rule.matcher.clone().with_exemptions(exempt.clone());
+    }
+    // The pods are unchanged, so the rules are still valid.
+    IsolationRules::new(rules).unwrap_or_default()
 }

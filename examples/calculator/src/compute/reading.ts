@@ -170,15 +170,16 @@ function pagingOf(content: string): object {
 /** Settings override the other inputs in any order, so they stay a `podstripe.toml`. */
 function settingsOf({ settings, kafkaVersion, clusterId }: Document, content: string): string {
   const [rule] = settings?.rules ?? [];
+  const exempt = rule?.exempt ?? settings?.exempt;
   // An interval of 0 removes the cluster's rule, which shows only if there is one to remove.
   const removesRule = !merge({ inputs: ["canary-interval = 2", content] }).snapshot.includes('"interval":');
   const values = {
     "canary-name": rule?.pod,
     // An empty setting is unset, and keeps the file recognizable.
     "canary-interval": rule?.interval ?? (removesRule ? 0 : ""),
-    "exempt-topic": rule?.exempt?.topics,
-    "exempt-prefix": rule?.exempt?.prefixes,
-    "exempt-internal-topics": rule?.exempt?.internal,
+    "exempt-topic": exempt?.topics,
+    "exempt-prefix": exempt?.prefixes,
+    "exempt-internal-topics": exempt?.internal,
     "min-insync-replicas": settings?.minInsyncReplicas,
     "kafka-version": kafkaVersion,
     "cluster-id": clusterId,

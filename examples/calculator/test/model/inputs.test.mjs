@@ -104,6 +104,18 @@ test("an export supplies the settings of its last change", async () => {
   assert.equal(today.audit().isolation.holds, true);
 });
 
+test("an export without settings does not keep a new snapshot from loading", async () => {
+  const text = snapshot();
+  const state = stateOf(loaded(text), [newChange("add")]);
+  const zip = new File([await ask("archive", state)], "podstripe-plan.zip");
+  assert.equal((await after([text, zip])).inputs.length, 1);
+});
+
+test("a canary respects the exemptions of settings without a rule", async () => {
+  const { today } = await after([snapshot(), 'exempt-prefix = ["pay"]\n']);
+  assert.deepEqual(today.recommend().choices[0].rule.exempt.prefixes, ["pay"]);
+});
+
 test("a zip that cannot be used says why", async () => {
   const cases = [
     [{ "plan.json": "{}" }, /it has no pods.json/],

@@ -184,7 +184,7 @@ def fill(run: Run, options: PlannerOptions, selection: BrokerSelection) -> Resul
 
     Moves replicas until the given brokers have their share of the replicas, of each topic and of the bytes, and a new
     rack has every partition that could use it. Then it evens out the leaders. A retiring or demoted broker returns to
-    service.
+    service if you give its id, or if its whole rack or pod is out of service.
 
     \b
     Examples:
