@@ -326,7 +326,8 @@ def test_a_rule_is_published_and_kept_over_tls_with_scram(kafka):
         acl = AclBinding("TOPIC", "__podstripe_rule", "LITERAL", "User:reader", "*", "READ", "ALLOW")
         kafka.complete("create_acls", [acl])
         as_reader = {"server": kafka.address("SASL"), "properties": login("reader", "PLAIN")}
-        until("the ACL is in effect", lambda: kafka.run(*place, **as_reader).returncode == 0)
+        other = ("place", "--topic", "other", "--partitions", 2, "--replication-factor", 2)
+        until("the ACL is in effect", lambda: kafka.run(*other, **as_reader).returncode == 0)
     finally:
         kafka.complete("delete_topics", [name for name in ("__podstripe_rule", "new") if name in topics()])
         until("the topics are deleted", lambda: not topics().keys() & {"__podstripe_rule", "new"})

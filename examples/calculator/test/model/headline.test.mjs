@@ -50,10 +50,10 @@ test("topics that are newer than the list of brokers are reported as such", asyn
   for (const { detail } of [today, after]) assert.match(detail, /in sync on brokers 13, 14, 15, which the list/);
 });
 
-test("retiring brokers warns about logs of a topic that the listing lacks", async () => {
+test("retiring a broker with logs of a topic that the listing lacks is an error", async () => {
   const texts = [JSON.stringify(BROKERS), described(TOPICS.slice(1)), JSON.stringify(LOG_DIRS)];
   const { detail } = await summaryOf(texts, newChange("retire", { brokers: [1] }));
-  assert.ok(detail.startsWith(`Warning in change 1: the listing lacks ${TOPICS[0].name},`), detail);
+  assert.ok(detail.startsWith(`Error: the listing lacks ${TOPICS[0].name},`), detail);
 });
 
 test("the headline names the change that copies, even if a later one moves nothing", async () => {
