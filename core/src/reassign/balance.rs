@@ -95,10 +95,6 @@ impl Planner<'_> {
     /// Reorders replicas to even out the preferred leaders. `demotes` are the brokers that it is asked to demote.
     pub(super) fn balance_leaders(&mut self, demotes: &[BrokerId], sizes: &Sizes) -> Result<(), Error> {
         self.collect_free(demotes)?;
-        for (_, now) in self.partitions(Access::Internal) {
-            let are_demoted_last = now.target().is_sorted_by_key(|id| demotes.binary_search(id).is_ok());
-            self.obstacles.internal += u64::from(!are_demoted_last);
-        }
         self.changes.sort_by_cached_key(Change::interleaved);
         self.replace_demoted_leaders(demotes);
         if sizes.mean_leader_load().is_some() {

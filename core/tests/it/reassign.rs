@@ -130,47 +130,31 @@ fn a_partition_that_changes_leaves_unregistered_brokers_too() {
 }
 
 #[test]
-fn a_drain_moves_internal_topics_or_reports_that_they_stay() {
+fn a_drain_moves_internal_topics_unless_they_are_excluded() {
     let mut current = rows(&[&[1, 2]]);
     current[0]["name"] = json!("__consumer_offsets");
     let mut request = json!({"brokers": brokers(3), "current": current, "brokerIds": [1]});
     assert_eq!(replicas(&call("drain", &request)), [(0, vec![3, 2])]);
     request["current"].as_array_mut().unwrap().push(rows(&[&[1, 2]])[0].take());
     request["excludeTopics"] = json!([request["current"][1]["name"]]);
-    let planned = call("drain", &request);
-    assert_eq!(
-        (&planned["verdict"], &planned["findings"][0]["code"]),
-        (&json!("findings"), &json!("INTERNAL_TOPICS"))
-    );
-    request["internalTopics"] = json!(true);
-    assert_eq!(replicas(&call("drain", &request)), [(0, vec![3, 2])]);
+    let topics = |request: &Value| -> Vec<Value> {
+        let planned = call("drain", request);
+        planned["plan"]["partitions"].as_array().unwrap().iter().map(|row| row["topic"].clone()).collect()
+    };
+    assert_eq!(topics(&request), [json!("__consumer_offsets")]);
+    request["excludeTopics"] = json!(["__consumer_offsets"]);
+    assert_eq!(topics(&request), [request["current"][1]["name"].clone()]);
 }
 
 #[test]
-fn a_demotion_reports_the_internal_partitions_that_it_skips() {
+fn a_demotion_that_excludes_a_topic_changes_the_internal_ones() {
     // Broker 1 is already last in the third and fourth partition, and absent from the fifth.
     let mut current = rows(&[&[1, 2, 3], &[2, 1, 3], &[3, 2, 1], &[1], &[2, 3]]);
     current[0]["name"] = json!("__consumer_offsets");
     current.as_array_mut().unwrap().push(rows(&[&[2, 3]])[0].take());
     let excluded = json!([current[1]["name"]]);
-    let mut request =
+    let request =
         json!({"brokers": brokers(4), "current": current, "brokerIds": [1], "excludeTopics": excluded});
-    let skipped = |request: &Value| {
-        let planned = call("balanceLeaders", request);
-        let mut findings = planned["findings"].as_array().unwrap().iter();
-        findings.find(|finding| finding["code"] == "INTERNAL_TOPICS").cloned()
-    };
-    let planned = call("balanceLeaders", &request);
-    assert_eq!((replicas(&planned), &planned["verdict"]), (vec![], &json!("findings")));
-    let finding = skipped(&request).unwrap();
-    assert_eq!(finding["severity"], "warning");
-    assert!(finding["message"].as_str().unwrap().starts_with("skipped 2 partitions of internal topics"));
-
-    assert_eq!(skipped(&json!({"brokers": brokers(4), "current": current, "brokerIds": [4]})), None);
-    assert_eq!(skipped(&json!({"brokers": brokers(4), "current": current})), None);
-
-    request["excludeTopics"] = json!([]);
-    assert_eq!(skipped(&request), None);
     let changed = replicas(&call("balanceLeaders", &request));
     let last: Vec<_> = changed.iter().take(2).map(|(partition, ids)| (*partition, ids[2])).collect();
     assert_eq!(last, [(0, 1), (1, 1)]);

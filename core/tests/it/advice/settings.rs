@@ -90,5 +90,5 @@ fn a_stale_pod_map_adds_no_broker() {
 #[test]
 fn settings_without_an_effect_are_named() {
     let found = merged(&["bootstrap-server = 'a:1'\nexempt-topic = 'b'"]);
-    assert!(found.inputs[0].notes[0].message.ends_with("bootstrap-server, exempt-topic"));
+    assert!(found.inputs[0].notes[0].message.ends_with("uses: bootstrap-server"));
 }

@@ -520,7 +520,11 @@ fn topic() -> impl Strategy<Value = TopicState> {
 fn state() -> impl Strategy<Value = ClusterState> {
     vec(("[A-Za-z0-9._-]{1,8}", topic()), 1..5).prop_map(|named| {
         let mut state = ClusterState::default();
-        for (at, (name, topic)) in named.into_iter().enumerate() {
+        for (at, (name, mut topic)) in named.into_iter().enumerate() {
+            // Kafka prints an ISR with every leader, so a last line without one counts as cut off.
+            if let Some(last) = topic.partitions.last_mut().filter(|it| it.leader != Leader::Unknown) {
+                last.isr.get_or_insert_default();
+            }
             state.topics.push(TopicState { name: format!("{at}{name}"), ..topic });
         }
         state
