@@ -122,7 +122,7 @@ def test_leaders_are_balanced_without_a_copy(shell: Shell) -> None:
     shell(f"kafka-topics.sh --create --topic orders --replica-assignment {assignment} --bootstrap-server $KAFKA")
     shell.wait_for_replicas()
     inputs = "--bootstrap-server $KAFKA --exclude-topic __consumer_offsets"
-    skewed = shell.json(f"podstripe audit {inputs}", status=1)
+    skewed = shell.json(f"podstripe audit {inputs}")
     assert "balanceLeaders" in [cause["remedy"]["call"] for cause in skewed["causes"] if cause["remedy"]]
     shell(f"podstripe balance-leaders {inputs} --reassignment-json > plan.json")
     shell.complete()

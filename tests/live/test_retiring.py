@@ -101,7 +101,9 @@ def test_a_drain_outruns_its_writes_and_fails_if_the_broker_has_got_a_new_topic(
     assert not writer.failures and count(bootstrap, "busy", 1)["busy", 0] == 12_000 + writer.written["busy", 0]
     assert "throttled" not in shell(f"kafka-configs.sh --describe --entity-type brokers {AT}")
 
-    shell(f"podstripe drain {LIMITS} --broker-list 3 --save drain.json --fail-on error")
+    assert "MOVE_BLOCKS_WRITES" in shell(
+        f"podstripe drain {LIMITS} --broker-list 3 --save drain.json --allow-errors", status=1
+    )
     shell(f"podstripe apply drain.json {LIMITS} --yes --allow-blocked-writes")
     until("broker 3 is empty", lambda: 3 not in hosts(shell))
 
