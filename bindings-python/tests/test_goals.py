@@ -143,7 +143,7 @@ def test_a_drain_includes_internal_topics_and_retires_the_broker_unless_topics_a
     for options, moved, retiring in (
         ({}, {"t", "other", "__consumer_offsets"}, (1,)),
         ({"topics": ["t"]}, {"t"}, ()),
-        ({"exclude_topics": ["t"]}, {"other"}, ()),
+        ({"exclude_topics": ["t"]}, {"other", "__consumer_offsets"}, ()),
     ):
         planned = cluster.drain([1], **options)
         assert ({it.topic for it in planned.moves}, marks(cluster.after(planned))[0]) == (moved, retiring)

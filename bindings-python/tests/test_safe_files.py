@@ -63,7 +63,7 @@ def test_a_command_that_is_killed_while_writing_keeps_the_old_file(arguments):
 @pytest.mark.parametrize(
     ("arguments", "code", "message"),
     [
-        (("drain", *CLUSTER, "--broker-list", "0,1,2,3,4", "--reassignment-json", "-o", "plan.json"), 1, "not changed"),
+        (("drain", *CLUSTER, "--broker-list", "0,1,2,3,4", "--json", "-o", "plan.json"), 1, "not changed"),
         (("audit", *CLUSTER, "-o", "clusters/../clusters/c.json"), 2, "also an input"),
         (("rollback", "plan.json", *CLUSTER, "-o", "plan.json"), 2, "also an input"),
         (("rollout", *CLUSTER, "-o", "old.svg", "--plot", "old.svg"), 2, "another output"),
