@@ -36,6 +36,7 @@ import type {
   ExplainRequest,
   FollowerStartRequest,
   GenerateRequest,
+  GenerateTextRequest,
   GroupHashRequest,
   ImpactRequest,
   KeyGrowthRequest,
@@ -489,8 +490,8 @@ export interface Cluster {
   generate(options?: Short<OptionsOf<GenerateRequest>>): Generated;
   generate(options?: OptionsOf<GenerateRequest>): Generated;
   /** Returns the result of `generate` exactly as Kafka's tool prints it. */
-  generateText(options?: Short<OptionsOf<GenerateRequest>>): string;
-  generateText(options?: OptionsOf<GenerateRequest>): string;
+  generateText(options?: Short<OptionsOf<GenerateTextRequest>>): string;
+  generateText(options?: OptionsOf<GenerateTextRequest>): string;
   /** Checks a plan from any tool against the cluster. */
   validate(plan: PlanInput, options?: Short<OptionsOf<ValidateRequest>>): Validation;
   validate(plan: PlanInput, options?: OptionsOf<ValidateRequest>): Validation;
@@ -757,7 +758,7 @@ export function generate(request: GenerateRequest): Generated;
  * Returns the result of `generate` exactly as Kafka's tool prints it.
  * @group Placers
  */
-export function generateText(request: GenerateRequest): string;
+export function generateText(request: GenerateTextRequest): string;
 
 /**
  * Compares two assignments, or an assignment and a plan, given as text in any format or as plain data.

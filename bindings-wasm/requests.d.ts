@@ -731,6 +731,56 @@ export interface GenerateRequest {
   brokerList?: readonly number[] | string | null;
 }
 
+export interface GenerateTextRequest {
+  /**
+   * The brokers, as objects or as text in any format. Defaults to those in `current`, if it is a snapshot or kcat's
+   * metadata.
+   */
+  brokers: BrokersLike;
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
+  current: CurrentLike;
+  /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
+  logDirs?: LogDirsLike | null;
+  /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
+  kafkaVersion?: string | null;
+  /** Topic names, or the contents of a topics-to-move file. Defaults to all topics. */
+  topicsToMove?: readonly string[] | string | null;
+  /**
+   * The brokers to place on, as ids or a `--broker-list` string. Defaults to those that are available and not
+   * drained.
+   */
+  brokerIds?: readonly number[] | string | null;
+  /** Overrides each topic's replication factor. */
+  replicationFactor?: number | null;
+  /**
+   * The highest allowed disk use in percent. Needs disk capacities. Defaults to 90 for moves, unless they relieve a
+   * fuller disk.
+   */
+  maxDiskPercent?: number | null;
+  /** The seed, which the result includes. Python and JavaScript draw one by default. */
+  seed?: Seed | null;
+  /** "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0. */
+  algorithm?: Algorithm | null;
+  /** Whether each run of partitions is placed alone, as the controller does, or each pod's partitions together. */
+  spread?: Spread | null;
+  /** Whether brokers are taken in the controller's order, which is the default, or as given. */
+  brokerOrder?: "controller" | "given" | null;
+  /** Whether unknown racks are an error. Defaults to true. */
+  requireRacks?: boolean | null;
+  /** The start index of the classic algorithm, in place of a random one. */
+  fixedStartIndex?: number | null;
+  /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
+  canary?: Canary | null;
+  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  rules?: readonly Rule[] | null;
+  /** Whether replicas are spread over racks. Defaults to true. */
+  rackAware?: boolean | null;
+  /** Whether to export a result although it has an error, or although the format leaves out its configs. */
+  allowErrors?: boolean | null;
+  /** @deprecated Use `brokerIds`. */
+  brokerList?: readonly number[] | string | null;
+}
+
 export interface GroupHashRequest {
   /** The hash of each subscribed topic, by name. */
   topicHashes: Readonly<Record<string, Wide>>;

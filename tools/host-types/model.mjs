@@ -87,7 +87,7 @@ export function read() {
       // What a member of a union must not have.
       if (isEmpty(written)) continue;
       // An alias that Go and Java never had. A new component would change the constructor of the Java record.
-      if (symbol.name === "brokerList" && name === "GenerateRequest") continue;
+      if (symbol.name === "brokerList" && name.startsWith("Generate")) continue;
       const entry = seen.get(symbol.name) ?? { count: 0, isOptional: false, mayBeAbsent: false };
       entry.count += 1;
       entry.mayBeAbsent ||= (symbol.flags & ts.SymbolFlags.Optional) !== 0;
