@@ -66,7 +66,10 @@ export interface AddPartitionsOptions {
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -122,7 +125,10 @@ export interface ApplyStepRequest {
   unthrottled?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -207,7 +213,10 @@ export interface AuditRequest {
   skipRemedies?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -246,7 +255,10 @@ export interface BalanceLeadersRequest {
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -292,7 +304,10 @@ export interface BatchesRequest {
   unthrottled?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -331,7 +346,10 @@ export interface BlastRadiusRequest {
   voters?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -523,7 +541,10 @@ export interface DeployStepRequest {
   leaderEpochs?: Readonly<Record<string, readonly number[]>> | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -607,7 +628,10 @@ export interface ElectRequest {
   kafkaVersion?: string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -656,7 +680,10 @@ export interface ExplainRequest {
   defaultReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -723,7 +750,10 @@ export interface GenerateRequest {
   fixedStartIndex?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -771,7 +801,10 @@ export interface GenerateTextRequest {
   fixedStartIndex?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -847,7 +880,10 @@ export interface ImpactRequest {
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -925,7 +961,10 @@ export interface LoadOptions {
   voters?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1037,7 +1076,10 @@ export interface PlaceRequest {
   clusterReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1074,7 +1116,10 @@ export interface PlannerOptions {
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1112,7 +1157,10 @@ export interface PreflightRequest {
   maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1137,7 +1185,10 @@ export interface ProbeStepRequest {
   thresholds?: ProbeThresholds | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1215,7 +1266,10 @@ export interface PublishStepRequest {
   current?: CurrentLike | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** The rule topic, read just now to its end. Omit it if the topic does not exist. */
   log?: {
@@ -1283,7 +1337,10 @@ export interface ReassignRequest {
   newBrokers?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1340,7 +1397,10 @@ export interface RecommendRequest {
   kafkaVersion?: string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
 }
 
@@ -1394,7 +1454,10 @@ export interface RolloutRequest {
   leaderCanaryBroker?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1413,7 +1476,10 @@ export interface RolloutSafeguards {
 export interface RulesOptions {
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1529,7 +1595,10 @@ export interface StepRequest {
   kafkaVersion?: string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -1597,7 +1666,10 @@ export interface ValidateRequest {
   creates?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
-  /** Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them. */
+  /**
+   * Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+   * nothing.
+   */
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;

@@ -109,6 +109,13 @@ def test_a_listing_that_is_cut_inside_a_replica_list_gives_no_fine_plan():
         assert planned.counts["error"] and all(move.partition == 0 for move in planned.moves)
 
 
+def test_a_listing_whose_only_line_is_cut_off_gives_no_plan():
+    cluster = load(described([("1,2,3", "1,2,3")]).partition(",3")[0], brokers=BROKERS)
+    assert any("seems to be cut off" in it.message for it in cluster.notes)
+    with pytest.raises(PlacementError, match="no partition"):
+        cluster.drain(2)
+
+
 @pytest.mark.parametrize(
     "paste",
     [

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from podstripe import Broker, Canary, ExportRefusedError, Finding, ParseError, Rule, Topic, load, place
+from podstripe._place import place_again
 
 COMPAT = Path(__file__).parents[2] / "tests/compat"
 
@@ -199,3 +200,12 @@ def test_results_of_version_0_7_open_whole():
     assert stored.keys() == {"recommendation", "plan", "audit", "blast", "impact", "rollout"}
     for name, result in stored.items():
         assert_fields(result, json.loads(result.to_json()), name)
+
+
+def test_an_empty_list_of_rules_in_a_pickle_of_version_0_4_still_removes_the_rule():
+    brokers = [Broker(id, None, "canary" if id > 3 else "stable") for id in range(1, 7)]
+    request = {"topics": [{"name": "t", "partitions": 6, "replication_factor": 3}], "seed": 1}
+    ruled = load(brokers=brokers, canary=Canary("canary", 3)).to_json()
+    opened = place_again(ruled, "place", json.dumps(request | {"rules": [], "canary": None}))
+    expected = place(brokers, request["topics"], seed=1, canary=Canary("canary", 0))
+    assert json.loads(opened.to_json())["topics"][0]["replicas"] == expected.topics["t"].replicas

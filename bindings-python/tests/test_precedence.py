@@ -75,12 +75,12 @@ def test_an_unread_rule_stops_placers_and_planners_and_is_a_warning_of_reports()
     assert "RULE_UNKNOWN" in codes(apply_step(cluster.to_json(), 0, plan=move, first=True).findings)
 
 
-@pytest.mark.parametrize("given", [{"pods": PODS, "canary": CANARY}, {"rules": []}])
+@pytest.mark.parametrize("given", [{"pods": PODS, "canary": CANARY}, {"canary": {"interval": 0}}])
 def test_a_given_rule_or_the_choice_of_none_answers_the_warning(given):
     cluster = load(BROKERS, WITH_RULE_TOPIC, **given)
     for each in (cluster, pickle.loads(pickle.dumps(cluster))):
         assert "RULE_UNKNOWN" not in codes(each.audit().findings) + codes(each.place(NEW).warnings)
-    assert ["what-if" in note.message for note in cluster.notes] == [True] * ("rules" in given)
+    assert ["what-if" in note.message for note in cluster.notes] == [True] * ("pods" not in given)
 
 
 def test_settings_over_a_published_rule_are_a_what_if_in_any_order():

@@ -153,7 +153,7 @@ def test_a_what_if_keeps_the_rule_and_leaves_its_origin_unchanged():
         (lambda: CLUSTER.add_brokers(10**9), "brokers", "the limit is 100000"),
         (lambda: CLUSTER.add_brokers(1, disk_bytes="big"), "disk_bytes", "big"),
         (lambda: CLUSTER.add_brokers(1, disk_bytes=0), "disk_bytes", "at least 1"),
-        (lambda: load(RULED, rules=[]).add_brokers(1), "pod", "canary, stable"),
+        (lambda: load(RULED, canary={"interval": 0}).add_brokers(1), "pod", "canary, stable"),
         (lambda: CLUSTER.take_down(99), "broker_ids", "99 is not registered"),
         (lambda: CLUSTER.take_down(rack="A"), "rack", 'did you mean "a"'),
         (lambda: CLUSTER.take_down(), "broker_ids", "rack or pod"),

@@ -22,6 +22,7 @@ PODS = {"stable": [0, 1, 2], "canary": [3, 4, 5]}
 CANARY = Canary("canary", 4, Exemptions(prefixes=["pay"], internal=True))
 STOCK = load(DATA / "snapshot.json")
 CLUSTER = load(STOCK, pods=PODS, canary=CANARY, min_insync_replicas=2)
+NO_RULE = Canary("canary", 0)
 NEW = [Topic("new", 8, 3)]
 PLAN = CLUSTER.isolate()
 
@@ -274,7 +275,7 @@ def test_a_fleet_takes_clusters(tmp_path):
 
 def test_an_explicit_rule_or_pod_map_replaces_the_carried_one_with_a_note():
     text, other = CLUSTER.to_json(), Canary("canary", 2)
-    for result in (load(text, canary=other).audit(), CLUSTER.audit(canary=other), CLUSTER.place(NEW, rules=[])):
+    for result in (load(text, canary=other).audit(), CLUSTER.audit(canary=other), CLUSTER.place(NEW, canary=NO_RULE)):
         assert notes(result).count("RULE_REPLACED") == 1
     assert load(text, canary=other).notes[-1].message == (
         'using pod "canary" with interval 2, '
@@ -290,7 +291,7 @@ def test_version_3_is_written_only_with_something_to_carry():
     def version(*inputs, **options):
         return json.loads(load(*inputs, **options).to_json())["podstripeSnapshot"]
 
-    assert [version(STOCK), version(STOCK, pods=PODS), version(DATA / "kcat.json"), version(CLUSTER, rules=[])] == [
+    assert [version(STOCK), version(STOCK, pods=PODS), version(DATA / "kcat.json"), version(CLUSTER, canary=NO_RULE)] == [
         1,
         1,
         1,

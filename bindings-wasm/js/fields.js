@@ -78,7 +78,8 @@ export function withPlainRules(request) {
   const facts = storedField(request, "brokers")?.[FACTS]?.();
   if (!facts) return request;
   const { rules = [], noRule, rackAware, retiring, demoted, published = {} } = facts.settings ?? {};
-  const hasRule = ["canary", "rules"].some((key) => !isMissing(storedField(request, key)));
+  const given = storedField(request, "rules");
+  const hasRule = !isMissing(storedField(request, "canary")) || !(isMissing(given) || given.length === 0);
   const hasMarks = [retiring, demoted, published.drained, published.demoted, published.suspects].some(
     (it) => it?.length,
   );

@@ -83,3 +83,13 @@ test("it takes the brokers of a cluster with its rule", async () => {
     }
   }
 });
+
+test("the brokers of a cluster keep its rule beside an empty list of rules, and must have no marks", async () => {
+  const { load } = await import(packageFile("podstripe/node.js"));
+  const { brokers, canary, ...request } = kip();
+  const ruled = load([], { brokers, canary });
+  const replicas = (given) => api.toReplicaAssignment(api.place({ ...request, ...given }));
+  for (const rules of [undefined, []]) assert.equal(replicas({ brokers: ruled.brokers, rules }), replicas(kip()));
+  const marked = load(ruled, { retiring: [brokers[0].id] });
+  assert.throws(() => replicas({ brokers: marked.brokers }), { code: "INVALID_REQUEST", field: "brokers" });
+});

@@ -437,9 +437,23 @@ def test_an_interval_of_zero_says_that_the_pods_have_no_rule():
         podstripe.place([it for it in ruled.brokers if it.id != 9], Topic("new", 6, 3)).to_replica_assignment()
 
 
+def test_an_empty_list_of_rules_keeps_the_rule_of_the_cluster():
+    ruled, topic = load(healthy(), pods=PODS, canary=Canary("canary", 3)), Topic("new", 6, 3)
+    for placed in (
+        ruled.place(topic, rules=[]),
+        load(ruled.to_json(), rules=()).place(topic),
+        podstripe.place(ruled.brokers, topic, rules=[]),
+    ):
+        in_pod = [len(set(row) & set(PODS["canary"])) for row in placed.topics["new"].replicas]
+        assert in_pod == [0, 0, 3, 0, 0, 3]
+    with pytest.raises(podstripe.RuleUnknownError):
+        load(with_unread_rule()).place(topic, rules=[])
+
+
+@pytest.mark.parametrize("marks", [{}, {"demoted": [1]}])
 @pytest.mark.parametrize("snapshot", [once_drained, with_retiring])
-def test_no_placer_uses_a_drained_broker(snapshot):
-    cluster = load(snapshot())
+def test_no_placer_uses_a_drained_broker(snapshot, marks):
+    cluster = load(snapshot(), **marks)
     for balance in (False, True):
         placed = cluster.place(Topic("new", 24, 3), balance=balance)
         assert placed.verdict == "fine" and not any(1 in row for row in placed.topics["new"].replicas)

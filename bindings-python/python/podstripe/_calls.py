@@ -117,8 +117,8 @@ def load(
             describe`. Defaults to those of a snapshot.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
@@ -211,8 +211,8 @@ def place(
         cluster_replication_factor: The controller's `default.replication.factor`, likewise.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
@@ -283,8 +283,8 @@ def generate(
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         broker_list: Deprecated: use `broker_ids`.
 
@@ -344,8 +344,8 @@ def generate_text(
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         allow_errors: Whether to export a result although it has an error, or although the format leaves out its
             configs.
@@ -410,8 +410,8 @@ def isolate(
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
         throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
@@ -484,8 +484,8 @@ def drain(
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
@@ -559,8 +559,8 @@ def fill(
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
         throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
@@ -627,8 +627,8 @@ def fix(
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
         throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
@@ -698,8 +698,8 @@ def change_replication_factor(
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
         throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
@@ -753,8 +753,8 @@ def balance_leaders(
             demotion, does so unless topics are selected.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
@@ -821,8 +821,8 @@ def rebalance(
         new_brokers: The empty brokers that are new, and so may get replicas. Those from `add_brokers` are known to be.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
         throttle: The replication throttle in bytes per second, with which `apply` runs the plan. It changes no move.
@@ -882,8 +882,8 @@ def batches(
         unthrottled: Whether the batches run without a throttle.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(3)]}]
@@ -935,8 +935,8 @@ def elect(
             known.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2], "leader": 2}]}]
@@ -1007,8 +1007,8 @@ def validate(
             `place`.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         for_apply: Whether to judge as `apply` does without options. The errors are then what it would refuse on this
             input.
@@ -1052,8 +1052,8 @@ def audit(
         skip_remedies: Whether to suggest no remedies, which saves some time.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
@@ -1098,8 +1098,8 @@ def preflight(
             warning and over 100 an error.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> brokers = [{"id": id, "pod": "canary" if id > 3 else "stable"} for id in range(1, 7)]
@@ -1213,8 +1213,8 @@ def recommend(
             known.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
 
     >>> brokers = [{"id": id, "rack": "abc"[id % 3]} for id in range(6)]
     >>> rows = [{"partition": at, "replicas": [at % 6, (at + 1) % 6, (at + 2) % 6]} for at in range(20)]
@@ -1275,8 +1275,8 @@ def rollout(
         leader_canary_broker: The broker of the leader canary. This implies `leader_canary`.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> rows = [{"partition": 0, "replicas": [1, 2, 3]}, {"partition": 1, "replicas": [2, 3, 4]}]
@@ -1364,8 +1364,8 @@ def blast_radius(
             describe`. Defaults to those of a snapshot.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}, {"partition": 1, "replicas": [3]}]}]
@@ -1424,8 +1424,8 @@ def explain(
         default_replication_factor: The replication factor of a new topic that gives none, or -1.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         resonance: `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
@@ -1495,8 +1495,8 @@ def impact(
             plan relieves a fuller disk.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "b"}, {"id": 3, "rack": "c"}]
@@ -1655,8 +1655,8 @@ def apply_step(
         unthrottled: Whether to copy without a throttle.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         ignore_cluster_rule: Whether to go on although the cluster's published rule is unknown, or differs from the
             given one.
@@ -1792,8 +1792,8 @@ def deploy_step(
             snapshots.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         ignore_cluster_rule: Whether to go on although the cluster's published rule is unknown, or differs from the
             given one.
@@ -1877,8 +1877,8 @@ def probe_step(
         thresholds: The limits of the verdict.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         memory: The memory of the previous step. Without it, the verdict describes only the recent samples.
         tests_features: Whether the driver tests the features in each step's `probing`.
@@ -2012,8 +2012,8 @@ def publish_step(
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
-        rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-            them.
+        rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes
+            nothing.
         log: The rule topic, read just now to its end. Omit it if the topic does not exist.
         withdraw: Whether to withdraw the rules.
         revision: The `revision` of the step that the user has confirmed.

@@ -111,8 +111,8 @@ class Methods(Loaded):
             max_disk_percent: The disk use in percent above which a broker is avoided. Defaults to 90.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
                 shared service depends on.
@@ -193,8 +193,8 @@ class Methods(Loaded):
             cluster_replication_factor: The controller's `default.replication.factor`, likewise.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
@@ -243,8 +243,8 @@ class Methods(Loaded):
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Generated = call("generate", locals())
@@ -289,8 +289,8 @@ class Methods(Loaded):
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             allow_errors: Whether to export a result although it has an error, or although the format leaves out its
                 configs.
@@ -346,8 +346,8 @@ class Methods(Loaded):
                 be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
@@ -409,8 +409,8 @@ class Methods(Loaded):
                 be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are
                 live.
@@ -474,8 +474,8 @@ class Methods(Loaded):
                 be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
@@ -530,8 +530,8 @@ class Methods(Loaded):
                 be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
@@ -590,8 +590,8 @@ class Methods(Loaded):
                 be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
@@ -633,8 +633,8 @@ class Methods(Loaded):
                 demotion, does so unless topics are selected.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Reassigned = call("balanceLeaders", locals())
@@ -687,8 +687,8 @@ class Methods(Loaded):
                 be.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
                 leaders.
@@ -738,8 +738,8 @@ class Methods(Loaded):
             unthrottled: Whether the batches run without a throttle.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Batches = call("batches", locals())
@@ -774,8 +774,8 @@ class Methods(Loaded):
                 latest known.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Election = call("elect", locals())
@@ -820,8 +820,8 @@ class Methods(Loaded):
                 `place`.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             for_apply: Whether to judge as `apply` does without options. The errors are then what it would refuse on
                 this input.
@@ -855,8 +855,8 @@ class Methods(Loaded):
             skip_remedies: Whether to suggest no remedies, which saves some time.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Audit = call("audit", locals())
@@ -887,8 +887,8 @@ class Methods(Loaded):
                 warning and over 100 an error.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Preflight = call("preflight", locals())
@@ -972,8 +972,8 @@ class Methods(Loaded):
                 latest known.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
         """
         result: Recommendation = call("recommend", locals())
         return result
@@ -1020,8 +1020,8 @@ class Methods(Loaded):
             leader_canary_broker: The broker of the leader canary. This implies `leader_canary`.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Rollout = call("rollout", locals())
@@ -1079,8 +1079,8 @@ class Methods(Loaded):
             group_ids: Groups whose coordinators to look up. Needs `__consumer_offsets` among the topics.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: BlastRadius = call("blastRadius", locals())
@@ -1131,8 +1131,8 @@ class Methods(Loaded):
             default_replication_factor: The replication factor of a new topic that gives none, or -1.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             resonance: `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to
                 100.
@@ -1187,8 +1187,8 @@ class Methods(Loaded):
                 plan relieves a fuller disk.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: Impact = call("impact", locals())
@@ -1250,8 +1250,8 @@ class Methods(Loaded):
         Args:
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
-            rules: Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes
-                them.
+            rules: Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone
+                changes nothing.
             log: The rule topic, read just now to its end. Omit it if the topic does not exist.
             withdraw: Whether to withdraw the rules.
             revision: The `revision` of the step that the user has confirmed.

@@ -120,9 +120,9 @@ impl Doubts {
         Self(all.into())
     }
 
-    /// Adds a doubt about those of these brokers that have none.
+    /// Adds a doubt about these brokers, after any that they have.
     pub(crate) fn with(self, brokers: &[BrokerId], doubt: Doubt) -> Self {
-        let added = brokers.iter().filter(|id| self.of(**id).is_empty()).map(|id| (*id, [doubt].into()));
+        let added = brokers.iter().map(|id| (*id, [self.of(*id), &[doubt]].concat()));
         Self(self.0.iter().map(|(id, doubts)| (*id, doubts.clone())).chain(added).collect())
     }
 

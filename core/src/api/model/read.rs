@@ -254,11 +254,16 @@ pub(crate) fn add_overrides(
 /// Reads the overrides where no cluster may stand for the rules.
 pub(crate) fn overrides_in(object: &Object<'_>) -> Result<Overrides, Error> {
     let (canary, rules) = rules_from(object)?;
-    let is_given = object.has("canary")? || object.has("rules")?;
     Ok(Overrides {
-        rules: is_given.then(|| checked_rules(canary.as_ref(), &rules)).transpose()?,
+        rules: gives_rules(object)?.then(|| checked_rules(canary.as_ref(), &rules)).transpose()?,
         ..settings_in(object)?
     })
+}
+
+/// Returns whether a request replaces the cluster's rules. An empty list does not: it is what a script passes that has no
+/// rules of its own. Only an interval of 0 removes a rule.
+fn gives_rules(object: &Object<'_>) -> Result<bool, Error> {
+    Ok(object.has("canary")? || object.get("rules")?.is_some_and(|it| !it.value().is_empty_list()))
 }
 
 fn settings_in(object: &Object<'_>) -> Result<Overrides, Error> {
@@ -285,7 +290,7 @@ pub(crate) fn rules_in(field: &Field<'_>, readers: &Readers) -> Result<Option<Is
 
 /// Rejects rules that a call gives for a cluster without brokers.
 pub(super) fn check_rules(facts: &ClusterFacts<'_>, object: &Object<'_>) -> Result<(), Error> {
-    let is_given = object.has("canary")? || object.has("rules")?;
+    let is_given = gives_rules(object)?;
     check_has_brokers(
         facts.has(Part::Brokers) || facts.implies_brokers(),
         facts.pending.overrides.rules.as_ref().filter(|_| is_given),

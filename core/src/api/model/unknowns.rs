@@ -133,7 +133,7 @@ impl ClusterModel<'_> {
         })
     }
 
-    /// Returns those of the empty brokers that were probably drained. A new broker usually gets a higher id than those in
+    /// Returns those of the empty, usable brokers that were probably drained. A new broker usually gets a higher id than those in
     /// use: in its pod, or in its rack if each rack has its own range of ids.
     pub(crate) fn drained_looking(&self) -> Vec<BrokerId> {
         /// A broker is not empty by chance if another one in its rack has this many replicas.
@@ -143,7 +143,7 @@ impl ClusterModel<'_> {
         }
         let (empty, totals) = (self.unexplained_empty(), self.totals());
         ids_where(self.brokers(), |broker| {
-            if empty.binary_search(&broker.id).is_err() {
+            if empty.binary_search(&broker.id).is_err() || !broker.is_usable() {
                 return false;
             }
             let used =

@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
-use super::placers::omit_doubtful;
+use super::placers::{Demand, omit_doubtful};
 use crate::{
     analysis::Doubt,
     api::{
@@ -26,7 +26,7 @@ use crate::{
             request::GenerateRequest,
             run::{Generated, generate_on},
         },
-        place::request::{Algorithm, PlaceRequest, TopicRequest},
+        place::request::{Algorithm, PlaceRequest},
     },
     state::{ClusterState, Part, PartitionState, takes_replicas},
     value::{Top, Value},
@@ -171,12 +171,13 @@ impl ClusterModel<'_> {
         };
         let mut notes = self.notes_on(&[Part::Brokers, Part::Topics, Part::LogDirs]);
         let broker_ids = options.broker_ids.clone().or_else(|| {
-            let mut probe = PlaceRequest { topics: widest_topic(&current, options), ..place.clone() };
-            probe.brokers.retain(takes_replicas);
+            let mut brokers = place.brokers.clone();
+            brokers.retain(takes_replicas);
+            let demand = Demand { factor: highest_factor(&current, options), rack_aware: place.rack_aware };
             // Leaving out a broker with another doubt would drain it.
             let reasons = [Doubt::Retiring, Doubt::LooksDrained];
-            let omitted = omit_doubtful(&mut probe, &self.placer_doubts(None), &reasons);
-            let used = (!omitted.is_empty()).then(|| probe.brokers.iter().map(|it| it.id).collect());
+            let omitted = omit_doubtful(&mut brokers, demand, &self.placer_doubts(None), &reasons);
+            let used = (!omitted.is_empty()).then(|| brokers.iter().map(|it| it.id).collect());
             notes.extend(omitted);
             used
         });
@@ -192,14 +193,13 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Returns a topic with the highest replication factor that the plan needs, if there are topics to move.
-fn widest_topic(current: &ClusterState, options: &GenerateOptions) -> Vec<TopicRequest> {
+/// Returns the highest replication factor that the plan needs, if there are topics to move.
+fn highest_factor(current: &ClusterState, options: &GenerateOptions) -> Option<i16> {
     let names: Option<BTreeSet<_>> = options.topics_to_move.as_ref().map(|names| names.iter().collect());
     let moved =
         current.topics.iter().filter(|it| names.as_ref().is_none_or(|names| names.contains(&it.name)));
     let highest = moved.flat_map(|topic| &topic.partitions).map(PartitionState::target_count).max();
-    let factor = options.replication_factor.or_else(|| highest?.try_into().ok());
-    Vec::from_iter(factor.map(|factor| TopicRequest::new("", 1, factor)))
+    options.replication_factor.or_else(|| highest?.try_into().ok())
 }
 
 impl GenerateRequest {

@@ -39,8 +39,8 @@ impl Placers {
 /// The classic placer has no notion of fencing, so it would even make stopped brokers leaders. A pod without a live
 /// broker keeps its members, because its rule would otherwise be ignored.
 fn omit_all_stopped(request: &mut PlaceRequest) -> Option<Finding> {
-    let omitted =
-        ids_where(&request.brokers, |broker| broker.fenced && peers(request, broker).any(|it| !it.fenced));
+    let brokers = &request.brokers;
+    let omitted = ids_where(brokers, |broker| broker.fenced && peers(brokers, broker).any(|it| !it.fenced));
     omit(request, &omitted, "stopped")
 }
 
@@ -48,8 +48,8 @@ fn omit_all_stopped(request: &mut PlaceRequest) -> Option<Finding> {
 pub(crate) fn omit_stopped_in_unknown_racks(request: &mut PlaceRequest) -> Option<Finding> {
     let has_racks = request.rack_aware && request.brokers.iter().any(|broker| broker.rack.name().is_some());
     let is_unwanted = |broker: &Broker| has_racks && is_stopped_in_unknown_rack(broker);
-    let omitted =
-        ids_where(&request.brokers, |it| is_unwanted(it) && is_spare(request, it, &is_unwanted, false));
+    let (brokers, demand) = (&request.brokers, Demand { rack_aware: false, ..Demand::of(request) });
+    let omitted = ids_where(brokers, |it| is_unwanted(it) && is_spare(brokers, it, &is_unwanted, demand));
     omit(request, &omitted, "stopped in an unknown rack")
 }
 
@@ -65,17 +65,35 @@ pub(super) const AGAINST_PLACING: [Doubt; 7] = [
     Doubt::Demoted,
 ];
 
+/// What the brokers that are not left out must suffice for.
+#[derive(Clone, Copy)]
+pub(super) struct Demand {
+    /// The largest replication factor, if there is anything to place.
+    pub(super) factor: Option<i16>,
+    pub(super) rack_aware: bool,
+}
+
+impl Demand {
+    pub(super) fn of(request: &PlaceRequest) -> Self {
+        let factor = request.topics.iter().map(|topic| topic.replication_factor).max();
+        Self { factor, rack_aware: request.rack_aware }
+    }
+}
+
 /// Leaves out the brokers that have one of the `reasons`, while enough others remain.
-pub(super) fn omit_doubtful(request: &mut PlaceRequest, doubts: &Doubts, reasons: &[Doubt]) -> Vec<Finding> {
+pub(super) fn omit_doubtful(
+    brokers: &mut Vec<Broker>,
+    demand: Demand,
+    doubts: &Doubts,
+    reasons: &[Doubt],
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     for &doubt in reasons {
         let is_unwanted = |broker: &Broker| doubts.of(broker.id).contains(&doubt);
         // A rack whose brokers all retire is meant to go.
-        let keeps_racks = request.rack_aware && doubt != Doubt::Retiring;
-        let omitted = ids_where(&request.brokers, |it| {
-            is_unwanted(it) && is_spare(request, it, &is_unwanted, keeps_racks)
-        });
-        request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
+        let demand = Demand { rack_aware: demand.rack_aware && doubt != Doubt::Retiring, ..demand };
+        let omitted = ids_where(brokers, |it| is_unwanted(it) && is_spare(brokers, it, &is_unwanted, demand));
+        brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
         findings.extend(left_out(omitted, doubt));
     }
     findings
@@ -87,17 +105,16 @@ pub(super) fn left_out(brokers: Vec<BrokerId>, doubt: Doubt) -> Option<Finding> 
     Finding::info(FindingCode::UnusableBrokers, what).about(brokers)
 }
 
-/// Returns whether the wanted brokers of a broker's pod suffice for the largest replication factor.
+/// Returns whether the wanted brokers of a broker's pod meet the demand.
 fn is_spare(
-    request: &PlaceRequest,
+    brokers: &[Broker],
     broker: &Broker,
     is_unwanted: &dyn Fn(&Broker) -> bool,
-    keeps_racks: bool,
+    demand: Demand,
 ) -> bool {
-    let factors = request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0));
-    let Some(factor) = factors.max() else { return false };
+    let Some(factor) = demand.factor.map(|it| usize::try_from(it).unwrap_or(0)) else { return false };
     let others: Vec<&Broker> =
-        peers(request, broker).filter(|it| it.is_usable() && !is_unwanted(it)).collect();
+        peers(brokers, broker).filter(|it| it.is_usable() && !is_unwanted(it)).collect();
     let has_racks = || {
         let mut racks = Vec::new();
         for other in &others {
@@ -107,12 +124,12 @@ fn is_spare(
         }
         racks.len() == factor || racks.contains(&&broker.rack)
     };
-    others.len() >= factor.max(1) && (!keeps_racks || others.iter().any(|it| !it.fenced) && has_racks())
+    others.len() >= factor.max(1) && (!demand.rack_aware || others.iter().any(|it| !it.fenced) && has_racks())
 }
 
 /// Returns the brokers of a broker's pod, or all if it has none.
-fn peers<'r>(request: &'r PlaceRequest, broker: &Broker) -> impl Iterator<Item = &'r Broker> {
-    request.brokers.iter().filter(|it| broker.pod.is_none() || it.pod == broker.pod)
+fn peers<'b>(brokers: &'b [Broker], broker: &Broker) -> impl Iterator<Item = &'b Broker> {
+    brokers.iter().filter(|it| broker.pod.is_none() || it.pod == broker.pod)
 }
 
 fn omit(request: &mut PlaceRequest, sorted_ids: &[BrokerId], reason: &str) -> Option<Finding> {

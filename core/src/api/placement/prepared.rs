@@ -6,7 +6,7 @@ use super::{
     defaults::{Count, Defaults},
     manual::check_brokers,
     place_options::PlaceOptions,
-    placers::{AGAINST_PLACING, Placers, omit_doubtful},
+    placers::{AGAINST_PLACING, Demand, Placers, omit_doubtful},
     wanted::{Fitted, NewTopic, Wanted, has_file},
 };
 use crate::{
@@ -154,7 +154,8 @@ impl ClusterModel<'_> {
         let mut unfit_leaders = Vec::new();
         if placers.needs_facts && !options.balance && self.may_have_doubts() {
             let doubts = self.placer_doubts(options.max_disk_percent);
-            fitted.findings.extend(omit_doubtful(&mut request, &doubts, &AGAINST_PLACING));
+            let demand = Demand::of(&request);
+            fitted.findings.extend(omit_doubtful(&mut request.brokers, demand, &doubts, &AGAINST_PLACING));
             unfit_leaders = ids_where(&request.brokers, |it| doubts.against_leading(it.id).is_some());
         }
         fitted.findings.splice(..0, take_doubts(&mut notes));

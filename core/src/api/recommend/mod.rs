@@ -111,9 +111,10 @@ impl ClusterModel<'_> {
         let pod = options.pod.as_deref().unwrap_or(default_pod);
         let exemptions = self.exemptions(rule, options);
         let max_exposure_percent = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
-        let setup = trial::Setup { pod, exemptions: &exemptions, max_disk_percent: options.max_disk_percent };
+        let doubts = &self.placer_doubts(None);
+        let setup =
+            trial::Setup { pod, exemptions: &exemptions, max_disk_percent: options.max_disk_percent, doubts };
         let Outcome { mut found, additions } = ruled.judged(|judge| {
-            let doubts = self.placer_doubts(None);
             let mut avoided = ids_where(self.brokers(), |it| {
                 judge.takes_replicas(it.id) && doubts.against_leading(it.id).is_some()
             });

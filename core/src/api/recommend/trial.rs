@@ -43,6 +43,7 @@ pub(super) struct Setup<'a> {
     pub(super) pod: &'a str,
     pub(super) exemptions: &'a Exemptions,
     pub(super) max_disk_percent: Option<u32>,
+    pub(super) doubts: &'a Doubts,
 }
 
 impl ClusterModel<'_> {
@@ -77,7 +78,7 @@ impl ClusterModel<'_> {
         let options = ImpactOptions::default().exposed_brokers(members.to_vec());
         let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;
         let exposure = exposure.unwrap_or_default();
-        let doubtful = doubtful_members(&self.placer_doubts(None), members);
+        let doubtful = doubtful_members(setup.doubts, members);
         let mut findings = summarized(planned.findings.drain(..).chain(preflight.findings).chain(doubtful));
         let without =
             preflight.exposure.into_iter().filter(|topic| !topic.exempt && topic.isolated.part == 0);

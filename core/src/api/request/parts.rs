@@ -37,7 +37,7 @@ pub(crate) const VOTERS: &[Declared] = fields! {
 pub(crate) const RULES: &[Declared] = fields! {
     /// The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it.
     canary: "canary",
-    /// Isolation rules besides `canary`. Together they replace the cluster's rules, so an empty list removes them.
+    /// Isolation rules besides `canary`. Together they replace the cluster's rules. An empty list alone changes nothing.
     rules: "rules",
 };
 

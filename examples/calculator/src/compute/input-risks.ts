@@ -45,7 +45,7 @@ export async function risksOfInputs(source: Source): Promise<Risk[]> {
 const omissionsOf = cached(1, (cluster: Cluster): Risk[] => {
   const [broker] = cluster.brokers;
   if (!broker || !cluster.summary.partitions) return [];
-  const { findings } = cluster.drain([broker.id], { maxMoves: 1, rackAware: false, rules: [] });
+  const { findings } = cluster.drain([broker.id], { maxMoves: 1, rackAware: false, canary: { interval: 0 } });
   const isOmission = ({ code }: Finding): boolean => code === "PARTIAL_VIEW";
   return findings.filter(isOmission).map(({ message }) => ({ kind: "warning", text: message }));
 });

@@ -171,7 +171,7 @@ test("a change that cannot be made says why, and the later ones wait", async () 
 
 test("on a cluster with a rule, a canary change repairs that rule", async () => {
   const ruled = (await page.chainOf(stateOf(loaded(TEXT), [CANARY]))).end;
-  const placed = load(ruled, { rules: [] }).place([{ name: "stray", partitions: 12, replicationFactor: 3 }], {
+  const placed = load(ruled, { canary: { interval: 0 } }).place([{ name: "stray", partitions: 12, replicationFactor: 3 }], {
     seed: 1,
   });
   const { steps, end } = await page.chainOf(stateOf(loaded(ruled.after(placed).toJson()), [newChange("canary")]));

@@ -86,7 +86,7 @@ export const obstaclesOfPod = cached(1, (cluster: Cluster): string[] => {
   const include = canaryBrokers(cluster);
   try {
     // The cluster's own rule would be judged in place of the selection.
-    const selection = { pod, interval, exempt, include, podSize: include.length, rules: [] };
+    const selection = { pod, interval, exempt, include, podSize: include.length, canary: { interval: 0 } };
     const found = recommend(cluster, { ...selection, maxExposurePercent: 100 });
     return found.choices.length > 0 ? [] : [`this pod does not work: ${obstaclesOf(found)}`];
   } catch (fault) {
