@@ -34,7 +34,8 @@ impl Partitioner {
     /// Returns the partition of the next record.
     ///
     /// Records without a key stick to one partition until their `size` values add up to `batch.size` bytes. `random`
-    /// then selects one of the `available` partitions (those with a leader). It is generated if omitted.
+    /// then selects one of the `available` partitions (those with a leader). It is generated if omitted. Without
+    /// `size`, each record ends its batch.
     #[pyo3(signature = (key, *, size=None, available=None, random=None))]
     fn partition(
         &self,

@@ -202,10 +202,14 @@ def test_results_of_version_0_7_open_whole():
         assert_fields(result, json.loads(result.to_json()), name)
 
 
-def test_an_empty_list_of_rules_in_a_pickle_of_version_0_4_still_removes_the_rule():
+@pytest.mark.parametrize(
+    ("given", "interval"),
+    [({"rules": [], "canary": None}, 0), ({"canary": {"pod": "canary", "interval": 2, "exempt": None}}, 2)],
+)
+def test_the_rules_in_a_pickle_of_version_0_4_still_replace_those_of_its_cluster(given, interval):
     brokers = [Broker(id, None, "canary" if id > 3 else "stable") for id in range(1, 7)]
     request = {"topics": [{"name": "t", "partitions": 6, "replication_factor": 3}], "seed": 1}
-    ruled = load(brokers=brokers, canary=Canary("canary", 3)).to_json()
-    opened = place_again(ruled, "place", json.dumps(request | {"rules": [], "canary": None}))
-    expected = place(brokers, request["topics"], seed=1, canary=Canary("canary", 0))
+    ruled = load(brokers=brokers, canary={"pod": "canary", "interval": 3, "exempt": {"topics": ["t"]}}).to_json()
+    opened = place_again(ruled, "place", json.dumps(request | given))
+    expected = place(brokers, request["topics"], seed=1, canary=Canary("canary", interval))
     assert json.loads(opened.to_json())["topics"][0]["replicas"] == expected.topics["t"].replicas

@@ -15,6 +15,8 @@ SEEDS = range(4)
 def run(cluster, call, sized=True, **options):
     """Returns the cluster after a planner's plan, and the planner's result."""
     request = cluster.request() | ({} if sized else {"log_dirs": None})
+    if call is podstripe.rebalance:
+        request["new_brokers"] = cluster.named
     planned = call(**request, **options)
     return replace(cluster, rows=cluster.after(planned.plan)), planned
 

@@ -24,7 +24,7 @@ from podstripe import (
     publish_step,
 )
 from podstripe.kafka import ExecutionError, read
-from podstripe.kafka._execute.publish import _amended
+from podstripe.kafka._execute.publish import _with_published_pod
 
 LOG = json.loads((Path(__file__).parents[2] / "tests/compat/rule-topic-1.json").read_text())
 TOPIC = "__podstripe_rule"
@@ -196,7 +196,7 @@ def test_a_published_exemption_ends_only_with_consent(exempt, ended):
 
 @pytest.mark.parametrize("canary", [Canary("canary", 5), Canary(interval=5), {"pod": "canary", "interval": 5}])
 def test_a_new_interval_keeps_the_published_exemptions(canary):
-    step = publish_step(load(snapshot(), canary=_amended(canary, snapshot(), keeps_exemptions=True)), log=LOG)
+    step = publish_step(load(snapshot(), canary=_with_published_pod(canary, snapshot())), log=LOG)
     assert step.message == 'publish pod "canary" with interval 5, except internal topics, secret'
 
 

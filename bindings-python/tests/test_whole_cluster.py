@@ -255,7 +255,9 @@ def test_clients_take_the_rule_of_a_cluster():
     assert podstripe.assign_partitions(members, current=CLUSTER).members[1].partitions["orders"] == (3,)
     own = podstripe.partitioner(8, canary=CLUSTER, traffic="canary", topic="t", preserve_keys=True)
     assert own.partition(b"k") in (3, 7)
-    plugin = CanaryPartitioner(load(CLUSTER, canary=Canary("canary", 8)), traffic="canary", preserve_keys=False)
+    plugin = CanaryPartitioner(
+        load(CLUSTER, canary=Canary("canary", 8, Exemptions())), traffic="canary", preserve_keys=False
+    )
     assert plugin(b"k", list(range(8)), list(range(8))) == 7
     ranges = load(CLUSTER, rules=[Rule("canary", partitions=[1])])
     for create in (CanaryPartitioner, CanaryAssignor):
@@ -278,7 +280,7 @@ def test_an_explicit_rule_or_pod_map_replaces_the_carried_one_with_a_note():
     for result in (load(text, canary=other).audit(), CLUSTER.audit(canary=other), CLUSTER.place(NEW, canary=NO_RULE)):
         assert notes(result).count("RULE_REPLACED") == 1
     assert load(text, canary=other).notes[-1].message == (
-        'using pod "canary" with interval 2, '
+        'using pod "canary" with interval 2, except internal topics, pay*, '
         'but the cluster has pod "canary" with interval 4, except internal topics, pay*'
     )
     assert "RULE_REPLACED" not in notes(load(text, canary=CANARY, pods=PODS).audit())
@@ -291,10 +293,15 @@ def test_version_3_is_written_only_with_something_to_carry():
     def version(*inputs, **options):
         return json.loads(load(*inputs, **options).to_json())["podstripeSnapshot"]
 
-    assert [version(STOCK), version(STOCK, pods=PODS), version(DATA / "kcat.json"), version(CLUSTER, canary=NO_RULE)] == [
+    assert [
+        version(STOCK),
+        version(STOCK, pods=PODS),
+        version(DATA / "kcat.json"),
+        version(CLUSTER, canary=NO_RULE),
+    ] == [
         1,
         1,
-        1,
+        3,
         6,
     ]
     assert [version(STOCK, rack_aware=False), version(STOCK, min_insync_replicas=2)] == [3, 3]
@@ -316,9 +323,8 @@ def test_redaction_hides_exempt_names_and_keeps_them_exempt():
     )
     text = cluster.to_json(redact=True)
     assert not [word for word in ("secret", '"ord') if word in text]
-    assert (
-        load(text).audit().isolation == cluster.audit().isolation != cluster.audit(canary=Canary("canary", 2)).isolation
-    )
+    without = cluster.audit(canary=Canary("canary", 2, Exemptions()))
+    assert load(text).audit().isolation == cluster.audit().isolation != without.isolation
 
 
 def test_the_command_saves_the_rule_for_an_operator_without_settings(tmp_path, monkeypatch):

@@ -42,11 +42,12 @@ export const CLUSTER = "podstripeCluster";
 
 const FACTS = Symbol.for("podstripe.facts");
 
-/** Returns a cluster's summary, whose list of brokers now remembers its rules. A copy of the list does not. */
+/** Returns a cluster's summary, whose brokers now remember its rules and marks. A copy of a broker does not. */
 export function linked(summary) {
   const { brokers, settings, notes } = summary;
-  // A reactive proxy wraps the objects that it returns, which a frozen list forbids. It leaves functions as they are.
-  Object.defineProperty(brokers, FACTS, { value: () => ({ settings, notes }), configurable: true });
+  // A reactive proxy wraps the objects that it returns, which a frozen broker forbids. It leaves functions as they are.
+  const property = { value: () => ({ settings, notes }), configurable: true };
+  for (const broker of brokers) Object.defineProperty(broker, FACTS, property);
   return summary;
 }
 
@@ -54,11 +55,19 @@ export function linked(summary) {
 const storedField = (object, key) =>
   isMap(object) ? object.get(key) : Object.getOwnPropertyDescriptor(Object(object), key)?.value;
 
+/** Returns the facts of the cluster that a list has its brokers from. The caller may have filtered or extended it. */
+function factsOf(list) {
+  if (!Array.isArray(list)) return undefined;
+  const linkAt = (index) => storedField(storedField(list, index), FACTS);
+  return (linkAt(0) ?? linkAt(list.length - 1))?.();
+}
+
 /** Adds the facts of a cluster to its list of brokers, or to an input that holds that list. */
 function withFacts(input) {
-  if (input?.[FACTS]) return { ...input[FACTS](), brokers: [...input] };
-  const facts = storedField(input, "brokers")?.[FACTS];
-  return facts && !(CLUSTER in input) ? { ...facts(), ...(isMap(input) ? Object.fromEntries(input) : input) } : input;
+  const own = factsOf(input);
+  if (own) return { ...own, brokers: input };
+  const facts = factsOf(storedField(input, "brokers"));
+  return facts && !(CLUSTER in input) ? { ...facts, ...(isMap(input) ? Object.fromEntries(input) : input) } : input;
 }
 
 /** Returns a request in which `cluster.brokers` brings the rules of its cluster along. */
@@ -75,7 +84,7 @@ export function withClusterRules(request) {
  * whose rule is unknown, or that has brokers to avoid.
  */
 export function withPlainRules(request) {
-  const facts = storedField(request, "brokers")?.[FACTS]?.();
+  const facts = factsOf(storedField(request, "brokers"));
   if (!facts) return request;
   const { rules = [], noRule, rackAware, retiring, demoted, published = {} } = facts.settings ?? {};
   const given = storedField(request, "rules");

@@ -9,7 +9,7 @@ const drawn = () => Math.trunc(Math.random() * 2 ** 31);
 const isKey = (key) => (typeof key === "string" ? key.isWellFormed() : isMissing(key) || isBytes(key));
 const encoded = (key) => (typeof key === "string" ? encoder.encode(key) : viewed(key));
 
-/** The size of a record that its client has yet to write: the next one goes to another partition. */
+/** Stands for the size of a record that is not known, so that the next one goes to another partition. */
 const ENDS_BATCH = 2 ** 31 - 1;
 function sizeOf(value) {
   if (isMissing(value)) return 0;
@@ -55,7 +55,7 @@ export function partitionersOf(enter) {
       const own = made(producer);
       return {
         partition: (key, options) =>
-          options === undefined ? next(own, key, 0) : checked(own, withFields(options, { key })),
+          options === undefined ? next(own, key, ENDS_BATCH) : checked(own, withFields(options, { key })),
       };
     },
     createPartitioner(producer) {

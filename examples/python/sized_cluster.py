@@ -85,11 +85,13 @@ class Cluster:
         """Runs podstripe's planner for the job."""
         request = self.request() | options
         if self.job.endswith("RF"):
+            request["allow_fewer_replicas"] = self.job == "lower RF"
             return podstripe.change_replication_factor(**request, replication_factor=self.factor([]))
         if self.job in ("drain", "fill"):
             request["broker_ids"] = self.named
         if self.job == "rebalance":
             request.setdefault("max_moves", 2 * len(self.pods))
+            request["new_brokers"] = self.named
         planned: podstripe.Reassigned = getattr(podstripe, self.job)(**request)
         return planned
 

@@ -91,5 +91,6 @@ test("the brokers of a cluster keep its rule beside an empty list of rules, and 
   const replicas = (given) => api.toReplicaAssignment(api.place({ ...request, ...given }));
   for (const rules of [undefined, []]) assert.equal(replicas({ brokers: ruled.brokers, rules }), replicas(kip()));
   const marked = load(ruled, { retiring: [brokers[0].id] });
-  assert.throws(() => replicas({ brokers: marked.brokers }), { code: "INVALID_REQUEST", field: "brokers" });
+  for (const own of [marked.brokers, marked.brokers.slice(0, -1)])
+    assert.throws(() => replicas({ brokers: own }), { code: "INVALID_REQUEST", field: "brokers" });
 });

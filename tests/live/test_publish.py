@@ -235,3 +235,5 @@ def test_a_mark_or_a_new_interval_leaves_the_rest_of_the_rule_alone(shell):
     (shell.folder / "podstripe.toml").write_text('pods = "pods.json"\ncanary-name = "canary"\ncanary-interval = 10\n')
     shell(f"podstripe publish {at} --demoted 1")
     assert (list(published().rules), published().demoted) == ([rule], (1,))
+    shell(f"podstripe publish {at} --canary-interval 5 --allow-fewer-exemptions")
+    assert [(it.interval, it.exempt) for it in published().rules] == [(5, None)]

@@ -432,9 +432,53 @@ def test_an_interval_of_zero_says_that_the_pods_have_no_rule():
     for placed in (cluster.place(Topic("new", 6, 3)), podstripe.place(cluster.brokers, Topic("new", 6, 3))):
         assert placed.verdict == "fine" and placed.to_replica_assignment()
     assert cluster.drain(4).to_reassignment_json() and cluster.generate().to_reassignment_json()
-    ruled = load(cluster, canary=Canary("canary", 10))
+    copies = [podstripe.Broker(it.id, it.rack, it.pod) for it in cluster.brokers]
     with pytest.raises(PlacementError, match="no rule is given"):
-        podstripe.place([it for it in ruled.brokers if it.id != 9], Topic("new", 6, 3)).to_replica_assignment()
+        podstripe.place(copies, Topic("new", 6, 3)).to_replica_assignment()
+
+
+def test_a_list_of_some_brokers_of_a_cluster_keeps_its_rule_and_marks():
+    cluster = load(healthy(), pods=PODS, canary=Canary("canary", 3), retiring=[4])
+    some = [it for it in cluster.brokers if it.id != 9]
+    for brokers in (some, cluster.brokers[:-1], [podstripe.Broker(10, "a", "stable"), *some]):
+        rows = podstripe.place(brokers, Topic("new", 30, 3)).topics["new"].replicas
+        assert [len(set(row) & set(PODS["canary"])) for row in rows] == [0, 0, 3] * 10
+        assert not any({4, 9} & set(row) for row in rows)
+
+
+def test_a_rule_without_exemptions_keeps_those_of_the_cluster():
+    exempt = podstripe.Exemptions(topics=["new"])
+    cluster = load(healthy(), pods=PODS, canary=Canary("canary", 10, exempt))
+    settings = 'canary-name = "canary"\ncanary-interval = 10\nexempt-topic = ["new"]\n'
+    for given in ({"canary": Canary("canary", 2)}, {"rules": [{"pod": "canary", "interval": 2}]}):
+        for placed in (
+            cluster.place(Topic("new", 6, 3), **given),
+            load(healthy(), settings, pods=PODS, **given).place(Topic("new", 6, 3)),
+        ):
+            assert not any(set(row) & set(PODS["canary"]) for row in placed.topics["new"].replicas)
+    assert load(cluster, canary=Canary("canary", 2, podstripe.Exemptions())).rules[0].exempt is None
+
+
+def test_a_canary_client_needs_a_rule():
+    members, topics = [{"id": "a"}, {"id": "b", "client_id": "canary-1"}], [{"name": "t", "partitions": 20}]
+    for call in (
+        lambda **rule: podstripe.assign_partitions(members, topics, canary_client_ids=["canary-"], **rule),
+        lambda **rule: podstripe.partitioner(20, traffic="canary", **rule),
+    ):
+        with pytest.raises(PlacementError, match="the canary rule"):
+            call()
+        assert call(canary={"interval": 0})
+
+
+def test_records_without_a_key_and_a_size_are_spread():
+    own = podstripe.partitioner(20, canary={"interval": 10}, preserve_keys=True)
+    assert {own.partition(None, random=number) for number in range(18)} == set(range(20)) - {9, 19}
+
+
+@pytest.mark.parametrize(("brokers", "severity"), [([1], "info"), ([1, 2], "warning")])
+def test_retiring_the_majority_of_the_voters_is_a_warning(brokers, severity):
+    planned = load(healthy(), voters=[1, 2, 3]).drain(brokers)
+    assert [it.severity for it in planned.findings if it.code == "QUORUM_AT_RISK"] == [severity]
 
 
 def test_an_empty_list_of_rules_keeps_the_rule_of_the_cluster():

@@ -36,17 +36,18 @@ class Cluster(Methods):
     def summary(self) -> ClusterSummary:
         """What the inputs hold: the brokers, the settings, and the numbers of topics, partitions and known sizes."""
         summary: ClusterSummary = self._model.call("summary")
+        facts = {"settings": summary.settings, "notes": summary.notes}
+        for broker in summary.brokers:
+            object.__setattr__(broker, "_facts", facts)
         return summary
 
     @cached_property
     def brokers(self) -> Table[Broker]:
         """The brokers with their racks and pods. Empty if no input lists them.
 
-        Passed to a function, they bring the cluster's rules along. A copy or a slice does not.
+        Passed to a function, they bring the cluster's rules and marks along, also in a list that you have filtered.
         """
-        table = table_of(self.summary.brokers, Source(Cluster, "brokers", Broker))
-        vars(table)["_as_input"] = {"brokers": tuple(table), "settings": self.summary.settings, "notes": self.notes}
-        return table
+        return table_of(self.summary.brokers, Source(Cluster, "brokers", Broker))
 
     @cached_property
     def topics(self) -> Named[TopicState] | None:

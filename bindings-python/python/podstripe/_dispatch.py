@@ -11,7 +11,7 @@ from ._folders import topics_of
 from ._loaded import Loaded
 from ._place import seed_or_drawn
 from ._short_forms import with_lists
-from ._types import Group, Rule, Topic
+from ._types import Broker, Group, Rule, Topic
 
 PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
 """The arguments for which a loaded cluster can stand."""
@@ -48,7 +48,8 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
 def prepared(request: dict[str, Any]) -> dict[str, Any]:
     """Returns a request in which bytes stand for the contents of a file, and one item for a list."""
     request = request | {key: [request[key]] for key, kind in ITEMS.items() if isinstance(request.get(key), kind)}
-    return {key: _inputs(value) if key == "inputs" else _opened(value) for key, value in request.items()}
+    readers = {"inputs": _inputs, "brokers": _with_facts}
+    return {key: readers.get(key, _opened)(value) for key, value in request.items()}
 
 
 def _inputs(arguments: tuple[Any, ...]) -> list[Any]:
@@ -56,15 +57,20 @@ def _inputs(arguments: tuple[Any, ...]) -> list[Any]:
     inputs: list[Any] = []
     for each in arguments:
         is_several = isinstance(each, list | tuple) and any(isinstance(it, INPUT) for it in each)
-        inputs += map(_opened, each if is_several else [each])
+        inputs += map(_with_facts, each if is_several else [each])
     return inputs
 
 
 def _opened(value: Any) -> Any:
-    if isinstance(value, bytes | bytearray):
-        return BytesIO(value)
-    # `cluster.brokers` keeps the rule of its cluster.
-    return getattr(value, "_as_input", value) if isinstance(value, tuple) else value
+    return BytesIO(value) if isinstance(value, bytes | bytearray) else value
+
+
+def _with_facts(value: Any) -> Any:
+    """Like `_opened`, but a cluster's brokers keep its rule and marks, also in a list that was filtered or extended."""
+    for end in (value[0], value[-1]) if isinstance(value, list | tuple) and value else ():
+        if isinstance(end, Broker) and (facts := getattr(end, "_facts", None)):
+            return {"brokers": tuple(value), **facts}
+    return _opened(value)
 
 
 def _planned(topic: Any) -> Any:

@@ -29,10 +29,16 @@ UNKNOWN: Final[Literal[Unknown.UNKNOWN]] = Unknown.UNKNOWN
 """An unspecified value. `rack=None` means no rack; `rack=UNKNOWN` means the rack is not known."""
 
 
+class _OfCluster(Record):
+    """Has a slot, which is no field, for the settings and notes of the cluster that a broker comes from."""
+
+    __slots__ = ("_facts",)
+
+
 @with_added_fields
 @with_key
 @dataclass(frozen=True, repr=False, slots=True)
-class Broker(Record):
+class Broker(_OfCluster):
     """A broker. As in Kafka, `""` is a valid rack or pod name; `None` means no rack or pod."""
 
     id: int

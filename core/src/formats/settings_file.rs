@@ -164,6 +164,7 @@ impl SettingsFile {
         let mut facts = ClusterFacts::default();
         facts.pending.overrides = Overrides {
             rules: self.rules(source)?,
+            states_exemptions: false,
             rack_aware: None,
             min_isr: self.count(source, "min-insync-replicas", 1)?.map(i32::unsigned_abs),
             kafka_version: self.get("kafka-version").map(Into::into),

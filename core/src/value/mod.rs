@@ -110,10 +110,6 @@ impl Value {
         matches!(self, Self::Null)
     }
 
-    pub(crate) const fn is_empty_list(&self) -> bool {
-        matches!(self, Self::List(items) if items.is_empty())
-    }
-
     /// Returns the entries of a map, or an empty slice for other values.
     #[must_use]
     pub fn entries(&self) -> &[(String, Self)] {

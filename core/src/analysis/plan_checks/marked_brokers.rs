@@ -119,7 +119,8 @@ pub(super) fn emptied_in_service(
         .then(|| Finding::new(FindingCode::GoalNotRecorded, Severity::Info, message).with_brokers(ids)))
 }
 
-/// Reports the retiring brokers that are also controllers, because the next step is usually to shut them down.
+/// Reports the retiring brokers that are also controllers, because the next step is usually to shut them down. It is a warning
+/// if that would stop the quorum.
 pub(crate) fn retired_voters(voters: &[BrokerId], retiring: &[BrokerId]) -> Option<Finding> {
     let ids: Vec<BrokerId> = retiring.iter().copied().filter(|id| voters.contains(id)).collect();
     let message = format!(
@@ -128,8 +129,8 @@ pub(crate) fn retired_voters(voters: &[BrokerId], retiring: &[BrokerId]) -> Opti
         named(&ids),
         are(ids.len())
     );
-    (!ids.is_empty())
-        .then(|| Finding::new(FindingCode::QuorumAtRisk, Severity::Info, message).with_brokers(ids))
+    let severity = if ids.len() * 2 < voters.len() { Severity::Info } else { Severity::Warning };
+    (!ids.is_empty()).then(|| Finding::new(FindingCode::QuorumAtRisk, severity, message).with_brokers(ids))
 }
 
 /// Reports the partitions that get a demoted broker as their preferred leader.

@@ -9,12 +9,15 @@ use alloc::{
 
 use super::{
     held_partitions::HeldPartitions,
-    partitioner::{canary_in, only_canary, partitions_from},
+    partitioner::{canary_in, missing_rule, only_canary, partitions_from},
 };
 use crate::{
-    api::request::{
-        declared::{Declared, Signature, fields},
-        inputs::current_from,
+    api::{
+        model::read::states_exemptions,
+        request::{
+            declared::{Declared, Signature, fields},
+            inputs::current_from,
+        },
     },
     client::{self, Assigned, Assignor, CanaryMembers, GroupTopic, Member},
     error::{Error, ErrorCode},
@@ -113,16 +116,21 @@ impl AssignPartitionsRequest {
             let members = object.required("members", "the members of the group")?;
             let (members, is_classic) = members_in(&members, &topics, &mut notes)?;
             let assignor = if is_classic { Assignor::Range } else { Assignor::Uniform };
-            let (canary, exempt) = rule_in(&object, &facts, &mut notes)?.unwrap_or_default();
+            let canary_members = CanaryMembers::new(
+                texts_in(&object, "canaryClientIds")?,
+                texts_in(&object, "canaryInstanceIds")?,
+            );
+            let rule = rule_in(&object, &facts, &mut notes)?;
+            if rule.is_none() && members.iter().any(|member| canary_members.has(member)) {
+                return Err(missing_rule(&object));
+            }
+            let (canary, exempt) = rule.unwrap_or_default();
             Ok(Self {
                 members,
                 topics,
                 assignor: object.optional_choice("assignor", &Assignor::NAMES)?.unwrap_or(assignor),
                 canary,
-                canary_members: CanaryMembers::new(
-                    texts_in(&object, "canaryClientIds")?,
-                    texts_in(&object, "canaryInstanceIds")?,
-                ),
+                canary_members,
                 notes,
                 exempt,
             })
@@ -142,13 +150,16 @@ fn rule_in(
         notes.extend(facts.rule_note().filter(|_| given.is_none()));
         return Ok(given);
     };
-    let Some((canary, exempt)) = &given else { return only_canary(&current, rules).map(Some) };
+    let Some((canary, mut exempt)) = given else { return only_canary(&current, rules).map(Some) };
+    if exempt == Exemptions::NONE && !states_exemptions(object)? {
+        exempt = rules.as_slice().first().map_or(exempt, |rule| rule.matcher.exemptions().clone());
+    }
     // Clients ignore the pod.
     let pod = rules.as_slice().first().map(|rule| rule.pod.clone()).unwrap_or_default();
     let rule =
         CanarySpec { pod, interval: canary.interval }.rule().map(|rule| exempting(rule, exempt.clone()));
     notes.extend(replacement_note(rules, &IsolationRules::new(rule.into_iter().collect())?));
-    Ok(given)
+    Ok(Some((canary, exempt)))
 }
 
 fn texts_in(object: &Object<'_>, name: &'static str) -> Result<Vec<String>, Error> {

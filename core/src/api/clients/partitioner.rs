@@ -77,7 +77,8 @@ pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
 
 /// Returns the partition of a producer's next record, from `{key, size, available, random}`.
 ///
-/// Like [`Partitioner::next`], but validates its input. `random` is a number from 0 to 2147483647.
+/// Like [`Partitioner::next`], but validates its input. `random` is a number from 0 to 2147483647. A record
+/// without a key and a size ends its batch, so that such records do not all go to one partition.
 ///
 /// ```
 /// use podstripe::{api::{next_partition, partitioner}, value::Value};
@@ -92,7 +93,7 @@ pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
 pub fn next_partition(partitioner: &mut Partitioner, record: &Value) -> Result<u32, Error> {
     requested(record, "a record", &[&["key", "size", "available", "random"]], |object| {
         let key = object.get("key")?.map(|key| key_from(&key)).transpose()?.flatten();
-        let size = object.optional_id("size")?.unwrap_or_default().unsigned_abs();
+        let size = object.optional_id("size")?.map_or(u32::MAX, i32::unsigned_abs);
         let random = object.id("random", "a random number")?;
         let available = available_in(&object, partitioner.set().partitions())?;
         partitioner.next(key.as_deref(), size, || Ok(Draw { random, available }))
@@ -147,9 +148,8 @@ pub(crate) fn partitioner_from(
     let partitions = partitions_in(object, "partitions")?;
     let (canary, exempt) = topic_canary_in(object, partitions)?;
     let traffic = object.optional_choice("traffic", &Traffic::NAMES)?;
-    // Without the rule, canary traffic would reach every partition, and other traffic the canary pod.
-    if client_hash.is_some() {
-        object.required("canary", "the canary rule, or an interval of 0 if there is none")?;
+    if (client_hash.is_some() || traffic == Some(Traffic::Canary)) && !object.has("canary")? {
+        return Err(missing_rule(object));
     }
     let is_mentioned = canary.is_some() || traffic.is_some();
     let canary = canary.unwrap_or_default();
@@ -170,6 +170,11 @@ pub(crate) fn partitioner_from(
     let preserve_keys = object.flag_or("preserveKeys", false)?;
     let partitioner = Partitioner::new(set, batch_size.unwrap_or(DEFAULT_BATCH_SIZE), preserve_keys);
     Ok((partitioner.with_hash(hash_if(preserve_keys)), exempt.or(note)))
+}
+
+/// Returns the error for a canary client without a rule. Its traffic would reach every partition.
+pub(crate) fn missing_rule(object: &Object<'_>) -> Error {
+    object.missing("canary", "the canary rule, or an interval of 0 if there is none")
 }
 
 /// How many partitions a topic has.

@@ -243,7 +243,9 @@ pub(crate) fn add_overrides(
             let what = format_args!("a cluster supplies all rules; give only one of canary and rules");
             return Err(field.error(ErrorCode::InvalidRequest, what));
         }
-        Some(field) => Overrides { rules: rules_in(&field, readers)?, ..settings_in(object)? },
+        Some(field) => {
+            Overrides { rules: rules_in(&field, readers)?, states_exemptions: true, ..settings_in(object)? }
+        }
         None => overrides_in(object)?,
     };
     let ids = |name| object.get(name)?.as_ref().map_or(Ok(Vec::new()), ids_from_input);
@@ -256,14 +258,24 @@ pub(crate) fn overrides_in(object: &Object<'_>) -> Result<Overrides, Error> {
     let (canary, rules) = rules_from(object)?;
     Ok(Overrides {
         rules: gives_rules(object)?.then(|| checked_rules(canary.as_ref(), &rules)).transpose()?,
+        states_exemptions: states_exemptions(object)?,
         ..settings_in(object)?
     })
+}
+
+/// Returns whether `canary` or one of the `rules` has the field `exempt`, even if that is empty.
+pub(crate) fn states_exemptions(object: &Object<'_>) -> Result<bool, Error> {
+    let states = |rule: &Value| rule.at("exempt").is_some_and(|it| !it.is_null());
+    let in_list = |rules: Field<'_>| matches!(rules.value(), Value::List(all) if all.iter().any(states));
+    Ok(object.get("canary")?.is_some_and(|it| states(it.value()))
+        || object.get("rules")?.is_some_and(in_list))
 }
 
 /// Returns whether a request replaces the cluster's rules. An empty list does not: it is what a script passes that has no
 /// rules of its own. Only an interval of 0 removes a rule.
 fn gives_rules(object: &Object<'_>) -> Result<bool, Error> {
-    Ok(object.has("canary")? || object.get("rules")?.is_some_and(|it| !it.value().is_empty_list()))
+    let is_empty = |rules: &Value| matches!(rules, Value::List(all) if all.is_empty());
+    Ok(object.has("canary")? || object.get("rules")?.is_some_and(|it| !is_empty(it.value())))
 }
 
 fn settings_in(object: &Object<'_>) -> Result<Overrides, Error> {

@@ -35,7 +35,7 @@ impl ClusterModel<'_> {
     /// Like [`place_value`](Self::place_value), with the decisions of version 0.4.
     #[doc(hidden)]
     pub fn place_as_version_0_4(&self, name: &str, request: &Value) -> Result<Placement, Error> {
-        let older = as_version_0_3(request)?.or_else(|| without_rules(request));
+        let older = as_version_0_3(request)?.or_else(|| with_exact_rules(request));
         self.place_value_using(
             name,
             &topic_files::with_reduced_files(older.as_ref().unwrap_or(request))?,
@@ -49,14 +49,20 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Returns a request with an interval of 0 in place of an empty list of rules, which removed the cluster's in version 0.4.
-fn without_rules(request: &Value) -> Option<Value> {
-    if !request.at("rules")?.is_empty_list() || request.at("canary").is_some_and(|it| !it.is_null()) {
-        return None;
+/// Returns a request whose rules replace the cluster's entirely, as in version 0.4: also if they are an empty list, or
+/// have no exemptions.
+fn with_exact_rules(request: &Value) -> Option<Value> {
+    let mut canary = match (request.at("canary"), request.at("rules")) {
+        (Some(canary @ Value::Map(entries)), _) if !is_cluster(canary) => entries.clone(),
+        (None | Some(Value::Null), Some(Value::List(_))) => vec![("interval".into(), Value::Int(0))],
+        _ => return None,
+    };
+    canary.retain(|(_, value)| !value.is_null());
+    if !canary.iter().any(|(key, _)| key == "exempt") {
+        canary.push(("exempt".into(), Value::Map(Vec::new())));
     }
     let others = request.entries().iter().filter(|(key, _)| key != "canary").cloned();
-    let canary = Value::from_json("canary", r#"{"interval": 0}"#).ok()?;
-    Some(Value::Map(others.chain([("canary".into(), canary)]).collect()))
+    Some(Value::Map(others.chain([("canary".into(), Value::Map(canary))]).collect()))
 }
 
 /// Returns a request of version 0.3 with its brokers as a list, because that version read nothing else from an input

@@ -88,39 +88,35 @@ pub(crate) enum Record {
 pub(crate) fn facts_json(facts: &ClusterFacts<'_>, record: Record) -> String {
     let ClusterFacts { snapshot, scope, .. } = facts;
     let topics = facts.topics.as_deref();
-    // Without its source, a listing would pass for complete. That of kcat is, except that it cannot prove a log stray.
-    let is_complete = scope.lists_all_topics && facts.sizes.is_none() && record != Record::Exact;
-    let origin = if is_complete { Origin::Snapshot } else { scope.topics };
-    let may_be_filtered = origin != Origin::Snapshot && topics.is_some();
+    // Without its source, a listing would seem to show all topics, with their configs and reassignments.
+    let is_listing = scope.topics != Origin::Snapshot && topics.is_some();
     let unread_rule = facts.rule_note().filter(|_| snapshot.settings.published.is_none());
     let loses_rule_topic = unread_rule.is_some() && !lists_unread_rule(topics, &[]);
     let filter = facts.notes.topic_filter();
     let vendor = facts.vendor_note().filter(|_| !facts.shows_redpanda());
     let lasting = filter.into_iter().chain(vendor);
-    let source = (record != Record::Least
-        || may_be_filtered
-        || loses_rule_topic
-        || filter.or(vendor).is_some())
-    .then(|| {
-        let has_notes = match record {
-            Record::Least => {
-                facts.notes_on(&Part::ALL).iter().any(|note| ![filter, vendor].contains(&Some(note)))
+    let source = (record != Record::Least || is_listing || loses_rule_topic || filter.or(vendor).is_some())
+        .then(|| {
+            let has_notes = match record {
+                Record::Least => {
+                    facts.notes_on(&Part::ALL).iter().any(|note| ![filter, vendor].contains(&Some(note)))
+                }
+                Record::Kinds => false,
+                Record::Notes | Record::Exact => true,
+            };
+            let mut other_notes =
+                if has_notes { facts.other_notes.clone() } else { lasting.cloned().collect() };
+            other_notes.extend(unread_rule);
+            Source {
+                topics: scope.topics,
+                implied_topics: record == Record::Exact && scope.has_implied_topics,
+                all_topics: scope.topics != Origin::Snapshot && scope.lists_all_topics,
+                explicit_sizes: scope.explicit_sizes.or(facts.sizes.as_ref().map(|_| false)),
+                listing: facts.listing.as_ref().map(|listing| listing.json.clone()),
+                notes: has_notes.then(|| facts.notes.clone()),
+                other_notes,
             }
-            Record::Kinds => false,
-            Record::Notes | Record::Exact => true,
-        };
-        let mut other_notes = if has_notes { facts.other_notes.clone() } else { lasting.cloned().collect() };
-        other_notes.extend(unread_rule);
-        Source {
-            topics: origin,
-            implied_topics: record == Record::Exact && scope.has_implied_topics,
-            all_topics: origin != Origin::Snapshot && scope.lists_all_topics,
-            explicit_sizes: scope.explicit_sizes.or(facts.sizes.as_ref().map(|_| false)),
-            listing: facts.listing.as_ref().map(|listing| listing.json.clone()),
-            notes: has_notes.then(|| facts.notes.clone()),
-            other_notes,
-        }
-    });
+        });
     write(snapshot, topics, facts.sizes.as_deref(), source.as_ref())
 }
 

@@ -5,6 +5,7 @@ use core::mem::swap;
 
 use super::{
     fields::{merge_broker, merge_by, replace},
+    resolve::with_former_exemptions,
     types::{ClusterFacts, Labels, Origin, Overrides, Pending},
 };
 use crate::{
@@ -328,13 +329,20 @@ impl ClusterFacts<'_> {
             declared_rule: _,
             racks,
             pods,
-            overrides: Overrides { rules, rack_aware, min_isr, kafka_version, cluster_id },
+            overrides:
+                Overrides { mut rules, states_exemptions, rack_aware, min_isr, kafka_version, cluster_id },
         } = later;
         for map in pods {
             self.add_pods(map, rank);
         }
         let Pending { overrides: known, .. } = &mut self.pending;
-        if let Some((known, later)) = known.rules.as_ref().zip(rules.as_ref()) {
+        if rules.is_some() {
+            known.states_exemptions = states_exemptions;
+        }
+        if let Some((known, later)) = known.rules.as_ref().zip(rules.as_mut()) {
+            if !states_exemptions {
+                *later = with_former_exemptions(later, known, None);
+            }
             self.other_notes.extend(replacement_note(known, later));
         }
         choose(&mut known.rules, rules, Effect::Replace);

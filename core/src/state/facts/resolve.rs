@@ -16,7 +16,7 @@ use crate::{
     cluster::Rack,
     error::{Error, ErrorCode, count_of, listed, named, refused},
     findings::{Finding, FindingCode},
-    placement::{Exemptions, IsolationRules, RULE_TOPIC},
+    placement::{Exemptions, IsolationRule, IsolationRules, RULE_TOPIC},
     sorting::keep_only,
     state::{
         ANY_DIR, BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, DeclaredRule, Fact, MIN_ISR, Part, Published,
@@ -258,15 +258,16 @@ impl ClusterFacts<'_> {
 
     /// Applies what settings files and arguments set.
     pub(crate) fn apply_overrides(&mut self) {
-        let Overrides { rules, rack_aware, min_isr, kafka_version, cluster_id: _ } =
+        let Overrides { rules, states_exemptions, rack_aware, min_isr, kafka_version, cluster_id: _ } =
             take(&mut self.pending.overrides);
         let settings = &mut self.snapshot.settings;
         settings.rack_aware = rack_aware.or(settings.rack_aware);
         settings.min_insync_replicas = min_isr.or(settings.min_insync_replicas);
         self.snapshot.kafka_version = kafka_version.or(self.snapshot.kafka_version.take());
         let Some(mut rules) = rules else { return };
-        if let Some(exempt) = settings.exempt.take_if(|_| !rules.as_slice().is_empty()) {
-            rules = with_default_exemptions(&rules, &exempt);
+        let exempt = settings.exempt.take_if(|_| !rules.as_slice().is_empty());
+        if !states_exemptions {
+            rules = with_former_exemptions(&rules, &settings.rules, exempt.as_ref());
         }
         self.other_notes.extend(replacement_note(&settings.rules, &rules));
         settings.rules = rules;
@@ -304,11 +305,19 @@ impl ClusterFacts<'_> {
     }
 }
 
-/// Gives these exemptions to the rules that have none.
-fn with_default_exemptions(rules: &IsolationRules, exempt: &Exemptions) -> IsolationRules {
+/// Gives each rule without exemptions those of the `former` rule for its pod, or else the `default` ones.
+pub(super) fn with_former_exemptions(
+    rules: &IsolationRules,
+    former: &IsolationRules,
+    default: Option<&Exemptions>,
+) -> IsolationRules {
+    let exempts = |rule: &IsolationRule| *rule.matcher.exemptions() != Exemptions::NONE;
     let mut rules = rules.as_slice().to_vec();
-    for rule in rules.iter_mut().filter(|it| *it.matcher.exemptions() == Exemptions::NONE) {
-        rule.matcher = rule.matcher.clone().with_exemptions(exempt.clone());
+    for rule in rules.iter_mut().filter(|it| !exempts(it)) {
+        let replaced = former.as_slice().iter().find(|it| it.pod == rule.pod && exempts(it));
+        if let Some(exempt) = replaced.map(|it| it.matcher.exemptions()).or(default) {
+            rule.matcher = rule.matcher.clone().with_exemptions(exempt.clone());
+        }
     }
     // The pods are unchanged, so the rules are still valid.
     IsolationRules::new(rules).unwrap_or_default()

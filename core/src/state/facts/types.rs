@@ -118,6 +118,8 @@ pub(crate) struct Labels {
 pub(crate) struct Overrides {
     /// The rules. An empty list drops those of the cluster.
     pub(crate) rules: Option<IsolationRules>,
+    /// Whether `rules` state their exemptions. Otherwise a rule without any keeps those of the rule that it replaces.
+    pub(crate) states_exemptions: bool,
     pub(crate) rack_aware: Option<bool>,
     pub(crate) min_isr: Option<u32>,
     pub(crate) kafka_version: Option<String>,

@@ -17,6 +17,8 @@ export interface Admission {
   replaced: string[];
   /** Whether the new inputs list the topics again, and so may show the result of plans that have run. */
   isNewer: boolean;
+  /** Whether the new inputs have another cluster id. Nothing of the older inputs is kept then. */
+  isOtherCluster: boolean;
   rejected: Rejection[];
   /** What was taken from each zip. */
   notes: string[];
@@ -44,7 +46,8 @@ interface Read {
 
 /** Adds inputs. Those that arrive together never replace each other. */
 export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admission> {
-  const older = inputs.length > 0 ? (await mergedInputsOf(inputs)).inputs : [];
+  const known = inputs.length > 0 ? await mergedInputsOf(inputs) : undefined;
+  const older = known?.inputs ?? [];
   const opened = await Promise.all(added.map(unpacked));
   const accepted: Read[] = [];
   const plans: Text[] = [];
@@ -56,6 +59,12 @@ export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admis
     else if (merged.plan) plans.push(await reducedPlan(input.text));
     else if (facts) accepted.push({ input: await reducedInput(input, merged), merged, facts });
   }
+
+  const notes = opened.flatMap(({ note }) => note ?? []);
+  const ownId = known && clusterIdOf(known);
+  const isOtherCluster = ownId !== undefined && accepted.some(({ merged }) => (clusterIdOf(merged) ?? ownId) !== ownId);
+  const common = { plans, isOtherCluster, rejected, notes };
+  if (isOtherCluster) return { ...common, inputs: accepted.map(({ input }) => input), replaced: [], isNewer: false };
 
   const complete = keepsAll ? [] : accepted.filter(({ merged }) => !isPartial(merged));
   const isReplaced = (at: number): boolean => complete.some(({ facts }) => facts.what === older[at]?.what);
@@ -69,10 +78,13 @@ export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admis
     first.input = { ...first.input, replaces: [...first.input.replaces, part] };
     replaced.push(`the earlier ${part}, and lacks ${firstOf(gone)}`);
   }
-  const notes = opened.flatMap(({ note }) => note ?? []);
   const isNewer = older.some(({ topics }) => topics !== null) && complete.some(({ facts }) => facts.topics !== null);
-  return { inputs: [...kept, ...accepted.map(({ input }) => input)], plans, replaced, isNewer, rejected, notes };
+  return { ...common, inputs: [...kept, ...accepted.map(({ input }) => input)], replaced, isNewer };
 }
+
+/** Parsing the snapshot of a large cluster takes seconds, so the id is taken from its start. */
+const clusterIdOf = ({ snapshot }: Merged): string | undefined =>
+  /^\{"podstripeSnapshot":\d+,"clusterId":"([^"]*)"/.exec(snapshot)?.[1];
 
 /** Reduces the texts of a link or a file, which up to version 7 were the originals. Unreadable ones are dropped. */
 export async function reduced(state: State): Promise<{ state: State; rejected: Rejection[] }> {

@@ -51,7 +51,7 @@ function ofAddition({ brokers }: Cluster, change: ChangeOf<"add">): string[] {
     warnings.push(`rack ${change.rack} is new, so check its spelling; the cluster has ${firstOf(racks, 6)}`);
   }
   const existing = change.brokers?.filter((id) => brokers.some((broker) => broker.id === id)) ?? [];
-  if (existing.length > 0)
+  if (existing.length > 0 && change.fill)
     warnings.push(`the cluster already has ${brokersNamed(existing)}; remove this change if it is done`);
   return warnings;
 }

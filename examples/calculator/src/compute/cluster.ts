@@ -39,7 +39,7 @@ function asPublished(cluster: Cluster): Cluster {
   const { rules = [], pods = {} } = cluster.summary.settings?.published ?? {};
   const podOf = new Map(Object.entries(pods).flatMap(([pod, ids]) => ids.map((id) => [id, pod] as const)));
   const labels = new Map(cluster.brokers.map(({ id }) => [id, podOf.get(id) ?? null]));
-  return load(cluster, { canary: { interval: 0 }, rules, pods: labels });
+  return load(cluster, { canary: { interval: 0, exempt: {} }, rules, pods: labels });
 }
 
 function withAssumedRule(cluster: Cluster, { assumed }: Source): Cluster {

@@ -128,8 +128,6 @@ function snapshotOf(merged: Merged): string {
   const data = JSON.parse(merged.snapshot) as Snapshot;
   // Brokers that were inferred from replica lists must not pass for a listing.
   if (!merged.brokersListed) delete data.brokers;
-  // `merge` omits the source if kcat has listed all topics, but more inputs may follow.
-  if (isKcat(merged)) data.source ??= { topics: "text", allTopics: true, otherNotes: [] };
   for (const { configs } of data.topics ?? []) dropUnused(configs);
   return JSON.stringify(data);
 }

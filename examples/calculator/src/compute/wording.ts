@@ -33,7 +33,7 @@ const PHRASES: readonly (readonly [written: string | RegExp, shown: string])[] =
   ["set exempt.internal if", "keep Kafka's internal topics out of the pod if"],
   ["add it to the option retiring and", "retire it and"],
   [/give its voters \(voters: .*?\) or the output/g, "load the output"],
-  ["list new ones in newBrokers", 'use new ones with the change "Rebalance" first'],
+  ["list new ones in newBrokers", 'enter the ids of new ones in an earlier change "Add brokers"'],
   ["drained ones in the option retiring", "select drained ones too"],
   ["give a canary interval of 0", "add the text canary-interval = 0 as an input"],
   ["or set allowFewerReplicas", "or pass --allow-fewer-replicas"],

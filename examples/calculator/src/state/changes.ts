@@ -64,7 +64,14 @@ const placer = { balance: on, seed: blank };
 
 const Create = v.object({ kind: v.literal("create"), topics: v.optional(v.array(NewTopic), [{}]), ...placer });
 
-const Grow = v.object({ kind: v.literal("grow"), topic: blank, partitions: v.optional(v.number(), 1), ...placer });
+const Grow = v.object({
+  kind: v.literal("grow"),
+  topic: blank,
+  partitions: v.optional(v.number(), 1),
+  /** The count to reach, in place of the number to add. */
+  total: v.optional(Count),
+  ...placer,
+});
 
 const PastedPlan = v.object({
   kind: v.literal("plan"),

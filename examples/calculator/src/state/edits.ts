@@ -77,10 +77,20 @@ export function withInputs(state: State, inputs: Input[]): State {
   return { ...state, cluster: { ...cluster, inputs, assumed: cluster.assumed?.brokers ? cluster.assumed : null } };
 }
 
-/** Fixes the ids of added brokers, so that they are not added twice once newer input has them. */
-export function withAddedIds(state: State, added: readonly (number[] | undefined)[]): State {
-  const fixed = (change: Change, at: number): Change =>
-    change.kind === "add" ? { ...change, brokers: change.brokers ?? added[at] ?? null } : change;
+/** What a change has added to the cluster. */
+export interface Outcome {
+  /** The ids of new brokers. */
+  added: number[] | undefined;
+  /** The partition count of a topic that has grown. */
+  total: number | undefined;
+}
+
+/** Fixes the outcome of each change, so that nothing is added twice once newer input has it. */
+export function withOutcomes(state: State, outcomes: readonly (Outcome | undefined)[]): State {
+  const fixed = (change: Change, at: number): Change => {
+    if (change.kind === "add") return { ...change, brokers: change.brokers ?? outcomes[at]?.added ?? null };
+    return change.kind === "grow" ? { ...change, total: change.total ?? outcomes[at]?.total } : change;
+  };
   return { ...state, changes: state.changes.map(fixed) };
 }
 

@@ -1,6 +1,6 @@
 // Input that arrives anywhere on the page: dropped files, and text that is pasted outside a field.
 import { stateOfFile } from "../sharing/file.js";
-import { withAddedIds, withInputs, withPlan } from "../state/edits.js";
+import { withInputs, withOutcomes, withPlan, withSourceKind } from "../state/edits.js";
 import { isEmpty, type Input } from "../state/state.js";
 import { MOST_SHORT, textOfFile, textOfString } from "../state/text.js";
 import { messageOf } from "../words.js";
@@ -9,6 +9,7 @@ import type { Notice, Page } from "./page.js";
 export const PASTE_BOX = "paste-box";
 
 const REPLANNED = "The changes are planned again. Remove each one whose plan has run.";
+const OTHER_CLUSTER = "This is another cluster, so the earlier inputs and changes are removed. Undo brings them back.";
 const LOAD_THE_ZIP = "Kafka does not know the canary pod, so load the exported zip too.";
 
 export const faultNotice = (fault: unknown): Notice => ({ faults: [{ message: messageOf(fault) }], notes: [] });
@@ -66,15 +67,19 @@ export async function admit(page: Page, added: readonly Input[]): Promise<void> 
 
 async function add(page: Page, older: readonly Input[], added: readonly Input[], keepsAll: boolean): Promise<void> {
   const admission = await page.answers.planner.call("admit", { inputs: older, added, keepsAll });
-  const { inputs, plans, replaced, isNewer, rejected, notes } = admission;
+  const { inputs, plans, replaced, isNewer, isOtherCluster, rejected, notes } = admission;
   const hasNew = rejected.length + plans.length < added.length;
-  const addedIds = page.answers.planner.get("steps").current?.map(({ made }) => made?.added) ?? [];
-  const loaded = hasNew ? withInputs(withAddedIds(page.state, addedIds), inputs) : page.state;
+  const outcomes = page.answers.planner.get("steps").current?.map(({ made }) => made) ?? [];
+  const former = isOtherCluster ? withSourceKind(page.state, "loaded") : withOutcomes(page.state, outcomes);
+  const loaded = hasNew ? withInputs(former, inputs) : page.state;
   // The plans were added the first time.
   const state = keepsAll ? loaded : plans.reduce(withPlan, loaded);
   page.set(state);
 
-  const notice: Notice = { faults: rejected, notes };
+  // The zip that the previous notice asked for must not remove its button.
+  const isReplanned = page.ui.notice?.isReplanned && state.changes.length > 0;
+  const notice: Notice = { faults: rejected, notes, isReplanned };
+  if (isOtherCluster) notice.notes.push(OTHER_CLUSTER);
   if (plans.length > 0 && isEmpty(state.cluster))
     notice.notes.push("The plan is kept. Load the cluster that it is for.");
   if (replaced.length > 0) {

@@ -171,9 +171,12 @@ test("a change that cannot be made says why, and the later ones wait", async () 
 
 test("on a cluster with a rule, a canary change repairs that rule", async () => {
   const ruled = (await page.chainOf(stateOf(loaded(TEXT), [CANARY]))).end;
-  const placed = load(ruled, { canary: { interval: 0 } }).place([{ name: "stray", partitions: 12, replicationFactor: 3 }], {
-    seed: 1,
-  });
+  const placed = load(ruled, { canary: { interval: 0 } }).place(
+    [{ name: "stray", partitions: 12, replicationFactor: 3 }],
+    {
+      seed: 1,
+    },
+  );
   const { steps, end } = await page.chainOf(stateOf(loaded(ruled.after(placed).toJson()), [newChange("canary")]));
   assert.deepEqual(new Set(steps[0].moves.plan.partitions.map(({ topic }) => topic)), new Set(["stray"]));
   assert.equal(end.audit().isolation.holds, true);
@@ -282,14 +285,36 @@ test("a new rack, and a replica on a retired broker, get a warning", async () =>
 
 test("newer input that has the added brokers does not add them again", async () => {
   const state = stateOf(loaded(TEXT), [newChange("add")]);
-  const fixed = page.withAddedIds(
+  const fixed = page.withOutcomes(
     state,
-    (await ask("steps", state)).map(({ made }) => made.added),
+    (await ask("steps", state)).map(({ made }) => made),
   );
   const newer = page.withInputs(fixed, stateOf(loaded(load(TEXT).addBrokers(3).toJson())).cluster.inputs);
   const { end, steps } = await page.chainOf(newer);
   assert.deepEqual([end.brokers.length, steps[0].result.goal.fills], [15, [13, 14, 15]]);
   assert.match(textsOf((await ask("review", newer)).risks, "warning"), /already has brokers 13, 14, 15/);
+});
+
+test("newer input that has the added partitions does not add them again", async () => {
+  const state = stateOf(loaded(TEXT), [newChange("grow", { topic: "tiny-1", partitions: 4 })]);
+  const fixed = page.withOutcomes(
+    state,
+    (await ask("steps", state)).map(({ made }) => made),
+  );
+  for (const done of [1, 4]) {
+    const grown = load(TEXT).after(load(TEXT).addPartitions("tiny-1", done));
+    const { end } = await page.chainOf(page.withInputs(fixed, stateOf(loaded(grown.toJson())).cluster.inputs));
+    assert.equal(end.topics.find(({ name }) => name === "tiny-1").partitions.length, 10);
+  }
+});
+
+test("an empty broker that is named as new takes the replicas of a retiring one", async () => {
+  const grown = JSON.parse(load(TEXT).addBrokers([13], { rack: "zone-a" }).toJson());
+  delete grown.settings.newBrokers;
+  const [source, retire] = [loaded(JSON.stringify(grown)), newChange("retire", { brokers: [4] })];
+  assert.match((await page.chainOf(stateOf(source, [retire]))).obstacle.message, /earlier change "Add brokers"/);
+  const { steps } = await page.chainOf(stateOf(source, [newChange("add", { brokers: [13], fill: false }), retire]));
+  assert.ok(steps[1].result.moves.some(({ added }) => added.includes(13)));
 });
 
 test("a leader canary is the same broker everywhere, and not one that retires", async () => {

@@ -229,3 +229,16 @@ test("another pod than the published one is published first, and so are new brok
   assert.equal((await page.chainOf(outdated)).today.audit().isolation.holds, true);
   assert.match((await ask("review", outdated)).risks[0].text, /out of date, so the published rule is used/);
 });
+
+test("the instructions do not stop a broker that is a controller too", async () => {
+  const text = JSON.stringify({ ...JSON.parse(snapshot()), quorum: { voters: [1, 2, 3] } });
+  const files = await exported(stateOf(loaded(text), [newChange("retire", { brokers: [1, 5] })]));
+  assert.match(files["README.txt"], /Keep the nodes 1 running[^]*stop the brokers 5,/);
+});
+
+test("the exported settings keep the marks and the min ISR of the loaded ones", async () => {
+  const own = "retiring = [12]\ndemoted = [5]\nmin-insync-replicas = 2\n";
+  const files = await exported(stateOf(loaded(snapshot(), own), [newChange("canary", { way: "pod" })]));
+  const { retiring, demoted, minInsyncReplicas } = load(files["1-canary/podstripe.toml"]).summary.settings;
+  assert.deepEqual([retiring, demoted, minInsyncReplicas], [[12], [5], 2]);
+});

@@ -191,3 +191,17 @@ test("inputs that conflict, or have skipped lines, get a warning", async () => {
   assert.match(warnings.join("\n"), /contradicts an earlier input[^]*input 3: .*skipped/);
   assert.equal((await ask("review", stateOf(loaded(BROKERS)))).isChecked, false);
 });
+
+test("an input with another cluster id replaces all others", async () => {
+  const own = recorded("snapshot.json");
+  const other = JSON.stringify({ ...JSON.parse(snapshot()), clusterId: "another" });
+  const { isOtherCluster, inputs, today } = await after([BROKERS, own, other]);
+  assert.deepEqual([isOtherCluster, inputs.length, today.brokers.length], [true, 1, 12]);
+  for (const next of [own, BOTH]) assert.equal((await after([own, next])).isOtherCluster, false);
+});
+
+test("a topic from kcat's listing does not grow, because it may be compacted", async () => {
+  const { state } = await after([recorded("kcat.txt"), BROKERS]);
+  const { steps } = await page.chainOf({ ...state, changes: [newChange("grow", { topic: "orders" })] });
+  assert.equal(steps[0].result.findings.find(({ severity }) => severity === "error").code, "PROTECTED_TOPIC");
+});

@@ -70,9 +70,11 @@ def publish(
 
     def observe() -> Callable[..., PublishStep]:
         now = cluster.observe(sizes=False)
-        rule = None if canary is None else _amended(canary, now, keeps_exemptions=not allow_fewer_exemptions)
+        rule = None if canary is None else _with_published_pod(canary, now)
+        # A rule without exemptions would keep those of the rule that it replaces.
+        base = load(now, canary={"interval": 0}) if allow_fewer_exemptions and (rule or rules) else now
         wanted = load(
-            now, pods=pods, canary=rule, rules=rules, cluster_id=cluster_id, retiring=retiring, demoted=demoted
+            base, pods=pods, canary=rule, rules=rules, cluster_id=cluster_id, retiring=retiring, demoted=demoted
         )
         if problem := cluster.rule_facts.get("ruleProblem"):
             raise ExecutionError(problem)
@@ -132,8 +134,8 @@ def publish(
     return checked(last)
 
 
-def _amended(canary: CanaryLike, snapshot: str, *, keeps_exemptions: bool) -> CanaryLike:
-    """Returns a rule with the published pod and exemptions in place of those that it lacks."""
+def _with_published_pod(canary: CanaryLike, snapshot: str) -> CanaryLike:
+    """Returns a rule with the published pod, if it names none."""
     if not isinstance(canary, Canary | Mapping):
         return canary
     given: dict[str, Any] = dict(asdict(canary) if isinstance(canary, Canary) else canary)
@@ -142,6 +144,4 @@ def _amended(canary: CanaryLike, snapshot: str, *, keeps_exemptions: bool) -> Ca
     rules = [it for it in published if it.interval and given.get("pod") in (None, it.pod)]
     if len(rules) != 1:
         return canary
-    if keeps_exemptions and given.get("exempt") is None:
-        given["exempt"] = rules[0].exempt
     return given | {"pod": rules[0].pod}

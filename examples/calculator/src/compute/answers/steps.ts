@@ -1,5 +1,6 @@
 // What the list of changes shows about each, and what their forms need.
 import type { Broker, LeaderCanary } from "podstripe";
+import type { Outcome } from "../../state/edits.js";
 import type { Exempt } from "../../state/fields.js";
 import type { Scenario } from "../../state/state.js";
 import { chainOf, clusterBefore, type Chain, type Obstacle, type Report } from "../chain.js";
@@ -14,13 +15,12 @@ export interface StepView {
   made?: Made;
 }
 
-export interface Made {
+export interface Made extends Outcome {
   /** The headline of the library's result. */
   headline: string | undefined;
   /** Its first error. */
   error: string | undefined;
   hasPlan: boolean;
-  added: number[] | undefined;
   /** The pod and the rule that a canary change has resulted in. */
   pod?: { pod: string; brokers: number[]; interval: number | null; exempt: Exempt };
   /** The broker of a leader canary. */
@@ -43,7 +43,7 @@ export async function steps(scenario: Scenario, report?: Report): Promise<StepVi
 }
 
 function madeOf(
-  { change, start, result, plan, added, leaderCanary }: Chain["steps"][number],
+  { change, start, result, plan, added, total, leaderCanary }: Chain["steps"][number],
   leader?: LeaderCanary,
 ): Made {
   const error = result?.overview?.risks?.find(({ severity }) => severity === "error");
@@ -52,6 +52,7 @@ function madeOf(
     error: error && worded(error.message),
     hasPlan: plan !== undefined,
     added,
+    total,
     leader: (leader ?? leaderCanary)?.broker,
   };
   const [rule] = start.rules;

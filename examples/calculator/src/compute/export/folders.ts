@@ -58,16 +58,23 @@ export function folderOf({ steps }: Chain, step: Chain["steps"][number], options
   if (commands.length > 0) folder.instructions.push(...indented([`(cd ${name} && ${commands.join(" && ")})`]));
   else folder.instructions.push("There is no plan to run.", "");
   if (saved !== undefined) addKafkaFiles(folder, step, options);
-  if (step.change.kind === "retire") {
-    const ids = step.change.brokers.join(",");
-    folder.instructions.push(
-      "If you used Kafka's tools, also record that the brokers are retiring, so that no later plan fills them:",
-      ...indented([`${PUBLISH} --retiring ${ids}`]),
-      `After the last change, stop the brokers ${ids}, if this lists no partition:`,
-      ...indented([describeCommand(ids)]),
-    );
-  }
+  if (step.change.kind === "retire") folder.instructions.push(...retirement(step.change.brokers, step));
   return folder;
+}
+
+/** Returns what follows a drain. A broker that is also a controller must keep running. */
+function retirement(brokers: readonly number[], { result }: Step): string[] {
+  const voters = result?.findings?.find(({ code }) => code === "QUORUM_AT_RISK")?.brokers ?? [];
+  const others = brokers.filter((id) => !voters.includes(id)).join(",");
+  const lines = [
+    "If you used Kafka's tools, also record that the brokers are retiring, so that no later plan fills them:",
+    ...indented([`${PUBLISH} --retiring ${brokers.join(",")}`]),
+  ];
+  if (voters.length > 0)
+    lines.push(`Keep the nodes ${voters.join(",")} running until others replace them in the controller quorum.`, "");
+  if (others === "") return lines;
+  const stop = `After the last change, stop the brokers ${others}, if this lists no partition:`;
+  return [...lines, stop, ...indented([describeCommand(others)])];
 }
 
 function preparations({ start, added = [], leaderCanary }: Step): string[] {

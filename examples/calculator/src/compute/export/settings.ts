@@ -12,9 +12,18 @@ export function settingsOf(cluster: Cluster): Settings | undefined {
     // Without topics, this describes the current pod and plans nothing.
     const options = { current: [], ...rackOption(cluster) };
     const { current } = cluster.recommend(options);
-    return current ? { "pods.json": current.podsJson, "podstripe.toml": current.settingsToml } : undefined;
+    if (!current) return undefined;
+    return { "pods.json": current.podsJson, "podstripe.toml": current.settingsToml + otherSettingsOf(cluster) };
   } catch (fault) {
     if (fault instanceof PlacementError && fault.code !== "INTERNAL_ERROR") return undefined;
     throw fault;
   }
+}
+
+/** Returns the settings besides the rule. The exported file takes the place of the user's own, so it must keep them. */
+function otherSettingsOf({ summary: { settings } }: Cluster): string {
+  const { minInsyncReplicas, retiring, demoted } = settings ?? {};
+  return Object.entries({ "min-insync-replicas": minInsyncReplicas, retiring, demoted })
+    .map(([name, value]) => (value ? `${name} = ${JSON.stringify(value)}\n` : ""))
+    .join("");
 }

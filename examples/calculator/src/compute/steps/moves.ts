@@ -1,5 +1,5 @@
 // The changes that move replicas between brokers, apart from the canary.
-import { merge, type Cluster, type Plan } from "podstripe";
+import { load, merge, type Cluster, type Plan } from "podstripe";
 import type { ChangeOf } from "../../state/changes.js";
 import { rejectionText } from "../wording.js";
 import { Incomplete, planned, rackOption, type Step } from "./step.js";
@@ -11,9 +11,15 @@ export function addStep(before: Cluster, change: ChangeOf<"add">): Step {
   const options = { rack: rack || null, pod: pod || null, diskBytes };
   const start = missing?.length === 0 ? before : before.addBrokers(missing ?? count, options);
   const added = start.brokers.map(({ id }) => id).filter((id) => !known.has(id));
-  if (!change.fill) return { start, after: start, added };
+  if (!change.fill) return { start, after: asNew(start, brokers?.filter((id) => known.has(id)) ?? []), added };
   const internalTopics = change.internalTopics || null;
   return { ...planned(start, (racks) => start.fill(brokers ?? added, { ...racks, internalTopics })), added };
+}
+
+/** Returns a cluster that knows these empty brokers to be new, so that no later change asks whether they were drained. */
+function asNew(cluster: Cluster, newBrokers: number[]): Cluster {
+  if (newBrokers.length === 0) return cluster;
+  return load([cluster, JSON.stringify({ podstripeSnapshot: 6, settings: { rules: [], newBrokers }, unknown: [] })]);
 }
 
 export function retireStep(before: Cluster, { brokers, partial }: ChangeOf<"retire">): Step {

@@ -14,6 +14,8 @@ export interface Step {
   placement?: Placement;
   /** The ids of the brokers that the change adds. */
   added?: number[];
+  /** The partition count of the topic that the change grows. */
+  total?: number;
   leaderCanary?: LeaderCanary;
 }
 

@@ -1,5 +1,5 @@
 // The changes that place new partitions.
-import type { Cluster, Placement } from "podstripe";
+import type { Cluster, PlacedTopic, Placement } from "podstripe";
 import type { ChangeOf } from "../../state/changes.js";
 import { configsOf } from "../../state/configs.js";
 import { Incomplete, rackOption, type Step } from "./step.js";
@@ -16,10 +16,19 @@ export function createStep(before: Cluster, change: ChangeOf<"create">): Step {
 }
 
 export function growStep(before: Cluster, change: ChangeOf<"grow">): Step {
-  const { topic, partitions, balance } = change;
+  const { topic, balance } = change;
   if (topic === "") throw new Incomplete("Enter one of the cluster's topics.");
   const options = { balance, seed: seedOf(change), ...rackOption(before) };
-  return placed(before, before.addPartitions(topic, partitions, options));
+  const partitions = change.total === undefined ? change.partitions : change.total - partitionCountOf(before, topic);
+  if (change.total !== undefined && partitions <= 0) return { start: before, after: before };
+  const placement = before.addPartitions(topic, partitions, options);
+  const [{ startPartition }] = placement.topics as [PlacedTopic];
+  return { ...placed(before, placement), total: startPartition + partitions };
+}
+
+function partitionCountOf({ topics }: Cluster, topic: string): number {
+  const known = topics?.find(({ name }) => name === topic);
+  return known?.partitionCount ?? known?.partitions.length ?? 0;
 }
 
 const placed = (start: Cluster, placement: Placement): Step => ({

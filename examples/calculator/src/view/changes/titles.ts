@@ -24,6 +24,7 @@ export function titleOf(change: Change, step?: StepView): string {
         ) || "topics"
       }`;
     case "grow":
+      if (change.total !== undefined) return `Grow ${change.topic} to ${counted(change.total, "partition")}`;
       return change.topic === ""
         ? "Add partitions"
         : `Add ${counted(change.partitions, "partition")} to ${change.topic}`;
