@@ -6,7 +6,9 @@ use serde::{Deserialize, Serialize};
 use super::missing;
 use crate::{
     cluster::BrokerId,
-    error::{are, named},
+    error::{Error, ErrorCode, are, named},
+    limits::MAX_BROKERS,
+    value::Field,
 };
 
 /// What a plan was asked to do. No check warns about that, and `after` and `apply` remember it.
@@ -43,6 +45,26 @@ pub struct PlanGoal {
 }
 
 impl PlanGoal {
+    /// Reads a goal from plain data.
+    pub(crate) fn read(field: &Field<'_>) -> Result<Self, Error> {
+        let known = ["empties", "fills", "demotes", "restores", "replicationFactor", "someTopics", "partial"];
+        let goal = field.object("a goal", &known)?;
+        let ids = |name| goal.get(name)?.map_or(Ok(Vec::new()), |ids| ids.ids("broker ids", MAX_BROKERS));
+        Ok(Self {
+            empties: ids("empties")?,
+            fills: ids("fills")?,
+            demotes: ids("demotes")?,
+            restores: ids("restores")?,
+            replication_factor: goal.optional_number(
+                "replicationFactor",
+                i16::MAX.into(),
+                ErrorCode::InvalidReplicationFactor,
+            )?,
+            some_topics: goal.flag_or("someTopics", false)?,
+            partial: goal.flag_or("partial", false)?,
+        })
+    }
+
     /// The goal of a plan that states none.
     pub(crate) const NONE: Self = Self {
         empties: Vec::new(),

@@ -12,6 +12,7 @@ use crate::{
     findings::{Finding, Severity, export_obstacle},
     sorted_map::SortedMap,
     sorting::OrderBy as _,
+    value::{Top, Value},
 };
 
 /// The field of a plan that holds its origin.
@@ -24,10 +25,10 @@ const AT_ONCE: &str = r#""atOnce":true,"#;
 /// An origin that remembers nothing else.
 const EMPTY: &str = r#"{"version":1,"from":[]}"#;
 
-/// Changing these types changes the format.
+/// Changing these types changes the format. The goal is read as a [`Value`], so that WebAssembly has one reader of goals.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct Stored {
+struct Stored<Goal> {
     /// Only [`PlanOrigin::guarded`] writes these two.
     #[serde(default, skip_serializing, rename = "error")]
     _error: Option<String>,
@@ -36,8 +37,8 @@ struct Stored {
     version: u8,
     #[serde(skip_serializing_if = "Option::is_none")]
     cluster_id: Option<String>,
-    #[serde(default, skip_serializing_if = "PlanGoal::is_none")]
-    goal: PlanGoal,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    goal: Option<Goal>,
     #[serde(skip_serializing_if = "Option::is_none")]
     throttle: Option<u64>,
     from: Vec<StoredTopic>,
@@ -85,7 +86,7 @@ impl PlanOrigin {
             _at_once: false,
             version: VERSION,
             cluster_id: context.cluster_id.map(Into::into),
-            goal: goal.clone(),
+            goal: (!goal.is_none()).then_some(goal),
             throttle: context.throttle,
             from,
         };
@@ -147,13 +148,16 @@ impl PlanOrigin {
     }
 
     fn details(&self) -> Result<PlacementDetails, Error> {
-        let stored = serde_json::from_str::<Stored>(&self.0).ok().filter(|it| it.version == VERSION);
-        let stored = stored.ok_or_else(|| {
+        let stored = serde_json::from_str::<Stored<Value>>(&self.0).ok().filter(|it| it.version == VERSION);
+        let damaged = || {
             let message =
                 format_args!("plan: its {PLAN_ORIGIN} is damaged or needs a newer podstripe; plan again");
             Error::new(ErrorCode::InvalidRequest, message).with_field("plan")
-        })?;
-        let mut details = PlacementDetails::from(stored.goal);
+        };
+        let stored = stored.ok_or_else(damaged)?;
+        let goal =
+            stored.goal.map_or(Ok(PlanGoal::NONE), |goal| PlanGoal::read(&Top::new("goal", &goal).field()));
+        let mut details = PlacementDetails::from(goal.map_err(|_| damaged())?);
         details.cluster_id = stored.cluster_id;
         details.throttle = stored.throttle.filter(|rate| *rate > 0);
         for StoredTopic { name, id, rows } in stored.from {

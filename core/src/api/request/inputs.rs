@@ -13,8 +13,8 @@ use crate::{
     execute::{RuleLog, SavedPlan},
     findings::Finding,
     formats::{
-        Content, GenerateOutput, Half, Hints, ORIGIN_KEYS, Readers, SAVED_PLAN, goal_from, origin_from,
-        own_json, parse_broker_list, parse_topics_to_move, part_of_result, placement_details_from, plan_from,
+        Content, GenerateOutput, Half, Hints, ORIGIN_KEYS, Readers, SAVED_PLAN, origin_from, own_json,
+        parse_broker_list, parse_topics_to_move, part_of_result, placement_details_from, plan_from,
         read_input, reject_empty, topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
@@ -232,7 +232,7 @@ pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
     if field.value().at("rollback").is_none() {
         return Ok(PlanGoal::NONE);
     }
-    field.open_object("a result")?.get("goal")?.as_ref().map_or(Ok(PlanGoal::NONE), goal_from)
+    field.open_object("a result")?.get("goal")?.as_ref().map_or(Ok(PlanGoal::NONE), PlanGoal::read)
 }
 
 /// Reads the rollback of a planner's result, likewise. For any other input, it is empty.

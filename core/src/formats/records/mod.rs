@@ -18,7 +18,6 @@ mod compact;
 mod configs;
 mod disk_logs;
 mod fields;
-mod goal;
 mod groups;
 mod ignored;
 mod members;
@@ -51,7 +50,6 @@ pub(super) use fields::{
     broker_ids_from, leader_from, partition_twice, some_broker_ids, topic_partition, versioned,
 };
 pub(crate) use fields::{ids_in, topic_name};
-pub(crate) use goal::goal_from;
 pub(crate) use groups::{groups_from, names_from};
 pub(super) use ignored::Ignored;
 pub(super) use members::id_in_key;

@@ -7,7 +7,7 @@ import { brokersNamed, firstOf } from "../words.js";
 import { clusterBefore, type Chain } from "./chain.js";
 import { auditOf } from "./reports.js";
 import { obstaclesOfPod } from "./steps/canary.js";
-import { presentIn } from "./steps/moves.js";
+import { holdsReplica, presentIn } from "./steps/moves.js";
 import type { Step } from "./steps/step.js";
 
 const MOVES_TWICE = "this may move data that an earlier change has moved; another order may copy more or less";
@@ -44,15 +44,17 @@ function ofLeaderCanary({ partitions }: LeaderCanary, { topics, prefixes }: Exem
   ];
 }
 
-function ofAddition({ brokers }: Cluster, change: ChangeOf<"add">): string[] {
+function ofAddition(cluster: Cluster, change: ChangeOf<"add">): string[] {
+  const { brokers } = cluster;
   const warnings: string[] = [];
   const racks = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].sort();
   if (change.rack !== "" && racks.length > 0 && !racks.includes(change.rack)) {
     warnings.push(`rack ${change.rack} is new, so check its spelling; the cluster has ${firstOf(racks, 6)}`);
   }
-  const existing = change.brokers?.filter((id) => brokers.some((broker) => broker.id === id)) ?? [];
-  if (existing.length > 0 && change.fill)
-    warnings.push(`the cluster already has ${brokersNamed(existing)}; remove this change if it is done`);
+  const isInUse = (id: number): boolean => brokers.some((broker) => broker.id === id) && holdsReplica(cluster, id);
+  const used = change.brokers?.filter(isInUse) ?? [];
+  if (used.length > 0)
+    warnings.push(`the cluster already has replicas on ${brokersNamed(used)}; remove this change if it is done`);
   return warnings;
 }
 

@@ -292,7 +292,9 @@ test("newer input that has the added brokers does not add them again", async () 
   const newer = page.withInputs(fixed, stateOf(loaded(load(TEXT).addBrokers(3).toJson())).cluster.inputs);
   const { end, steps } = await page.chainOf(newer);
   assert.deepEqual([end.brokers.length, steps[0].result.goal.fills], [15, [13, 14, 15]]);
-  assert.match(textsOf((await ask("review", newer)).risks, "warning"), /already has brokers 13, 14, 15/);
+  assert.doesNotMatch(textsOf((await ask("review", newer)).risks, "warning"), /already has/);
+  const filled = page.withInputs(fixed, stateOf(loaded(end.toJson())).cluster.inputs);
+  assert.match(textsOf((await ask("review", filled)).risks, "warning"), /already has replicas on brokers 13, 14, 15/);
 });
 
 test("newer input that has the added partitions does not add them again", async () => {

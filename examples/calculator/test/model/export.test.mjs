@@ -234,6 +234,9 @@ test("the instructions do not stop a broker that is a controller too", async () 
   const text = JSON.stringify({ ...JSON.parse(snapshot()), quorum: { voters: [1, 2, 3] } });
   const files = await exported(stateOf(loaded(text), [newChange("retire", { brokers: [1, 5] })]));
   assert.match(files["README.txt"], /Keep the nodes 1 running[^]*stop the brokers 5,/);
+  const withoutQuorum = await exported(stateOf(loaded(snapshot()), [newChange("retire", { brokers: [1, 5] })]));
+  assert.match(withoutQuorum["README.txt"], /kafka-metadata-quorum\.sh/);
+  assert.doesNotMatch(withoutQuorum["README.txt"], /stop the brokers/);
 });
 
 test("the exported settings keep the marks and the min ISR of the loaded ones", async () => {

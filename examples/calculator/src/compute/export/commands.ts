@@ -5,6 +5,8 @@ import type { Pace } from "../../state/state.js";
 const SERVER = "--bootstrap-server HOST:9092";
 export const PUBLISH = `podstripe publish ${SERVER}`;
 
+export const DESCRIBE_QUORUM = `kafka-metadata-quorum.sh ${SERVER} describe --status`;
+
 const ELECT = `kafka-leader-election.sh ${SERVER} --election-type preferred --all-topic-partitions`;
 
 export const describeCommand = (brokerIds: string): string =>

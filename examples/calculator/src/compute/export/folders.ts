@@ -6,7 +6,14 @@ import { savedPlanOf } from "../answers/review.js";
 import type { Chain } from "../chain.js";
 import { rackOption, type Step } from "../steps/step.js";
 import { publishes } from "../chain-risks.js";
-import { PUBLISH, describeCommand, applyCommand, reassignCommands, topicsCommands } from "./commands.js";
+import {
+  DESCRIBE_QUORUM,
+  PUBLISH,
+  describeCommand,
+  applyCommand,
+  reassignCommands,
+  topicsCommands,
+} from "./commands.js";
 import { settingsOf } from "./settings.js";
 
 export interface Folder {
@@ -62,6 +69,8 @@ export function folderOf({ steps }: Chain, step: Chain["steps"][number], options
   return folder;
 }
 
+const QUORUM = "the controller quorum";
+
 /** Returns what follows a drain. A broker that is also a controller must keep running. */
 function retirement(brokers: readonly number[], { result }: Step): string[] {
   const voters = result?.findings?.find(({ code }) => code === "QUORUM_AT_RISK")?.brokers ?? [];
@@ -73,6 +82,14 @@ function retirement(brokers: readonly number[], { result }: Step): string[] {
   if (voters.length > 0)
     lines.push(`Keep the nodes ${voters.join(",")} running until others replace them in the controller quorum.`, "");
   if (others === "") return lines;
+  if (result?.overview?.notChecked.some(({ what }) => what === QUORUM)) {
+    lines.push(
+      "A broker may be a controller too. Keep each one running that this lists as a voter, unless you use ZooKeeper:",
+      ...indented([DESCRIBE_QUORUM]),
+      `After the last change, stop the others among ${others}, if this lists no partition:`,
+    );
+    return [...lines, ...indented([describeCommand(others)])];
+  }
   const stop = `After the last change, stop the brokers ${others}, if this lists no partition:`;
   return [...lines, stop, ...indented([describeCommand(others)])];
 }

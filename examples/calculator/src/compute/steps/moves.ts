@@ -30,12 +30,12 @@ export function retireStep(before: Cluster, { brokers, partial }: ChangeOf<"reti
   return planned(before, (options) => before.drain(present, { ...options, partial }));
 }
 
+export const holdsReplica = ({ topics }: Cluster, id: number): boolean =>
+  topics?.some(({ partitions }) => partitions.some(({ replicas }) => replicas.includes(id))) ?? false;
+
 /** Returns the brokers that are listed or hold a replica. */
-export function presentIn(cluster: Cluster, ids: readonly number[]): number[] {
-  const holds = (id: number): boolean =>
-    cluster.topics?.some(({ partitions }) => partitions.some(({ replicas }) => replicas.includes(id))) ?? false;
-  return ids.filter((id) => cluster.brokers.some((broker) => broker.id === id) || holds(id));
-}
+export const presentIn = (cluster: Cluster, ids: readonly number[]): number[] =>
+  ids.filter((id) => cluster.brokers.some((broker) => broker.id === id) || holdsReplica(cluster, id));
 
 export function rebalanceStep(before: Cluster, change: ChangeOf<"rebalance">): Step {
   const { maxMoves, bytesOnly, partial } = change;

@@ -35,9 +35,14 @@ export function createForm({ page, change, edit }: Form<"create">): TemplateResu
 }
 
 export function growForm({ page, change, edit }: Form<"grow">): TemplateResult {
-  const topicField = textField("Topic to grow", change.topic, (topic) => edit({ topic: topic.trim(), total: undefined }), {
-    suggestions: TOPIC_LIST,
-  });
+  const topicField = textField(
+    "Topic to grow",
+    change.topic,
+    (topic) => edit({ topic: topic.trim(), total: undefined }),
+    {
+      suggestions: TOPIC_LIST,
+    },
+  );
   return html`<div class="fields">
       ${suggesting(page, topicField)}
       ${countField("Partitions to add", change.partitions, (partitions) => edit({ partitions, total: undefined }))}
