@@ -178,7 +178,8 @@ def test_the_rule_topic_stays_out_of_the_pod_and_moves_in_a_drain():
 @pytest.mark.parametrize(
     ("exempt", "ended"),
     [
-        (None, "topic secret, internal topics"),
+        (None, None),
+        ({}, "topic secret, internal topics"),
         ({"internal": True}, "topic secret"),
         ({"topics": ["secret"]}, "internal topics"),
         ({"topics": ["secret", "more"], "internal": True}, None),
