@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from io import BytesIO
 from os import PathLike
 from typing import Any
@@ -48,7 +49,7 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
 def prepared(request: dict[str, Any]) -> dict[str, Any]:
     """Returns a request in which bytes stand for the contents of a file, and one item for a list."""
     request = request | {key: [request[key]] for key, kind in ITEMS.items() if isinstance(request.get(key), kind)}
-    readers = {"inputs": _inputs, "brokers": _with_facts}
+    readers: dict[str, Callable[[Any], Any]] = {"inputs": _inputs, "brokers": _with_facts}
     return {key: readers.get(key, _opened)(value) for key, value in request.items()}
 
 
