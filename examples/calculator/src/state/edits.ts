@@ -89,7 +89,8 @@ export interface Outcome {
 export function withOutcomes(state: State, outcomes: readonly (Outcome | undefined)[]): State {
   const fixed = (change: Change, at: number): Change => {
     if (change.kind === "add") return { ...change, brokers: change.brokers ?? outcomes[at]?.added ?? null };
-    return change.kind === "grow" ? { ...change, total: change.total ?? outcomes[at]?.total } : change;
+    const total = outcomes[at]?.total;
+    return change.kind === "grow" && total !== undefined ? { ...change, total } : change;
   };
   return { ...state, changes: state.changes.map(fixed) };
 }

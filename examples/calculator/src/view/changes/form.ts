@@ -11,6 +11,7 @@ export interface Form<Kind extends Change["kind"]> {
   step: StepView | undefined;
   /** Whether `step` is for the values on screen. */
   isCurrent: boolean;
+  /** A field that is set to undefined is removed. */
   edit(part: Partial<ChangeOf<Kind>>): void;
 }
 
@@ -22,6 +23,9 @@ export function formOf<Kind extends Change["kind"]>(page: Page, at: number, chan
     change,
     step: isSameKind ? last?.answer[at] : undefined,
     isCurrent: current !== undefined,
-    edit: (part) => page.set(withChangeEdited(page.state, at, { ...change, ...part })),
+    edit(part) {
+      const fields = Object.entries({ ...change, ...part }).filter(([, value]) => value !== undefined);
+      page.set(withChangeEdited(page.state, at, Object.fromEntries(fields) as Change));
+    },
   };
 }
