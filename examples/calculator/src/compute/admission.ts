@@ -6,7 +6,7 @@ import { contentOf, type Text } from "../state/text.js";
 import { firstOf, messageOf } from "../words.js";
 import { mergedInputsOf, mergedOf, textsOf } from "./inputs.js";
 import { reducedInput, reducedPlan } from "./reading.js";
-import { unpacked } from "./unzip.js";
+import { RETIRED, unpacked } from "./unzip.js";
 import { rejectionText } from "./wording.js";
 
 export interface Admission {
@@ -66,7 +66,7 @@ export async function admit({ inputs, added, keepsAll }: Arrival): Promise<Admis
   const common = { plans, isOtherCluster, rejected, notes };
   if (isOtherCluster) return { ...common, inputs: accepted.map(({ input }) => input), replaced: [], isNewer: false };
 
-  const complete = keepsAll ? [] : accepted.filter(({ merged }) => !isPartial(merged));
+  const complete = keepsAll ? [] : accepted.filter(({ input, merged }) => input.name !== RETIRED && !isPartial(merged));
   const isReplaced = (at: number): boolean => complete.some(({ facts }) => facts.what === older[at]?.what);
   const kept = inputs.filter((_, at) => !isReplaced(at));
   const replaced = inputs.flatMap(({ name }, at) => (isReplaced(at) ? name || (older[at]?.what ?? "") : []));

@@ -205,3 +205,14 @@ test("a topic from kcat's listing does not grow, because it may be compacted", a
   const { steps } = await page.chainOf({ ...state, changes: [newChange("grow", { topic: "orders" })] });
   assert.equal(steps[0].result.findings.find(({ severity }) => severity === "error").code, "PROTECTED_TOPIC");
 });
+
+test("an export marks the broker that it has retired, so that a rebalance leaves it empty", async () => {
+  const state = stateOf(loaded(snapshot()), [newChange("retire", { brokers: [12] })]);
+  const zip = new File([await ask("archive", state)], "export.zip");
+  const { settings: _, ...unmarked } = JSON.parse((await page.chainOf(state)).end.toJson());
+  const opened = await after([JSON.stringify(unmarked), "demoted = [5]\n", zip]);
+  const { retiring, demoted } = opened.today.summary.settings;
+  assert.deepEqual([retiring, demoted], [[12], [5]]);
+  const { end } = await page.chainOf({ ...opened.state, changes: [newChange("rebalance")] });
+  assert.ok([...assignmentOf(end).values()].every((replicas) => !replicas.includes(12)));
+});
