@@ -8,7 +8,7 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::{
-        SAVED_PLAN, TOPIC_CONFIGS, details_from, ids_in, is_placement, origin_from, placed_rows,
+        SAVED_PLAN, TOPIC_CONFIGS, details_from, is_placement, origin_from, placed_rows,
         placement_details_from, plan_from, topic_name,
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
@@ -366,7 +366,7 @@ impl SavedPlan {
         saved.max_disk_percent = root.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
         saved.goal = match root.get("goal")? {
             Some(goal) => PlanGoal::read(&goal)?,
-            None => PlanGoal { empties: ids_in(&root, "drains")?, ..PlanGoal::NONE },
+            None => PlanGoal { empties: root.broker_ids("drains")?, ..PlanGoal::NONE },
         };
         if let Some(field) = root.get("throttle")? {
             let rate = u64::try_from(field.size()?).ok().filter(|rate| *rate > 0);

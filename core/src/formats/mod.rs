@@ -103,8 +103,8 @@ pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, pars
 pub(crate) use records::{
     ListsFrom, ORIGIN_KEYS, SAVED_PLAN, TOPIC_CONFIGS, add_configs, broker_configs_from, brokers_from,
     canary_from, canary_rules, check_rows, check_whole, deployment_in, described_quorum_from, details_from,
-    disks_from, exempting, exemptions_from, ids_in, is_placement, names_from, new_configs_from, nothing,
-    one_topic, origin_from, placed_rows, placement_details_from, plan_from, publication_in, rate_from,
+    disks_from, exempting, exemptions_from, is_placement, names_from, new_configs_from, nothing, one_topic,
+    origin_from, placed_rows, placement_details_from, plan_from, publication_in, rate_from,
     replica_lists_from, rows_of_topic, rule_from, suspect_in, throttles_from, topic_configs_from,
     topic_id_from, topic_name, write_rates_from, write_reassignment,
 };

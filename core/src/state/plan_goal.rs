@@ -7,7 +7,6 @@ use super::missing;
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode, are, named},
-    limits::MAX_BROKERS,
     value::Field,
 };
 
@@ -49,12 +48,11 @@ impl PlanGoal {
     pub(crate) fn read(field: &Field<'_>) -> Result<Self, Error> {
         let known = ["empties", "fills", "demotes", "restores", "replicationFactor", "someTopics", "partial"];
         let goal = field.object("a goal", &known)?;
-        let ids = |name| goal.get(name)?.map_or(Ok(Vec::new()), |ids| ids.ids("broker ids", MAX_BROKERS));
         Ok(Self {
-            empties: ids("empties")?,
-            fills: ids("fills")?,
-            demotes: ids("demotes")?,
-            restores: ids("restores")?,
+            empties: goal.broker_ids("empties")?,
+            fills: goal.broker_ids("fills")?,
+            demotes: goal.broker_ids("demotes")?,
+            restores: goal.broker_ids("restores")?,
             replication_factor: goal.optional_number(
                 "replicationFactor",
                 i16::MAX.into(),

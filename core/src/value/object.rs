@@ -1,10 +1,13 @@
 //! The fields of an object, each read once by its name.
 
-use alloc::string::String;
+use alloc::{string::String, vec::Vec};
 use core::fmt;
 
 use super::{Field, Value, brief, excerpt, key::same_name, top::Step};
-use crate::error::{Error, ErrorCode, words};
+use crate::{
+    error::{Error, ErrorCode, words},
+    limits::MAX_BROKERS,
+};
 
 impl<'a> Field<'a> {
     /// An object with known fields. Any other field, or one given twice, is an error.
@@ -132,6 +135,11 @@ impl<'a> Object<'a> {
             Some(field) => field.id().map(Some),
             None => Ok(None),
         }
+    }
+
+    /// Reads a list of broker ids, which is empty if the field is missing.
+    pub(crate) fn broker_ids(&self, name: &'static str) -> Result<Vec<i32>, Error> {
+        self.get(name)?.map_or(Ok(Vec::new()), |ids| ids.ids("broker ids", MAX_BROKERS))
     }
 
     /// A non-negative 32-bit integer: `what` it is.

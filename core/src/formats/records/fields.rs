@@ -7,9 +7,9 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::text::invalid,
-    limits::{MAX_BROKERS, MAX_NAME_BYTES},
+    limits::MAX_NAME_BYTES,
     state::check_name,
-    value::{Field, Object},
+    value::Field,
 };
 
 /// A topic's name, as Kafka allows it.
@@ -56,11 +56,6 @@ pub(crate) fn some_broker_ids(field: &Field<'_>) -> Result<Vec<BrokerId>, Error>
         return Err(field.expected(format_args!("at least one broker id")));
     }
     Ok(ids)
-}
-
-/// Reads an optional list of broker ids.
-pub(crate) fn ids_in(object: &Object<'_>, name: &'static str) -> Result<Vec<BrokerId>, Error> {
-    object.get(name)?.map_or(Ok(Vec::new()), |ids| ids.ids("broker ids", MAX_BROKERS))
 }
 
 /// The list in one of Kafka's JSON files, which have a version: missing is 1, and there is no other. `what` the file is;

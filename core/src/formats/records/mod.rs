@@ -46,10 +46,10 @@ pub(super) use configs::{
 pub(crate) use configs::{add_configs, broker_configs_from, topic_configs_from};
 pub(super) use disk_logs::log_dirs_from;
 pub(crate) use disk_logs::topic_id_from;
+pub(crate) use fields::topic_name;
 pub(super) use fields::{
     broker_ids_from, leader_from, partition_twice, some_broker_ids, topic_partition, versioned,
 };
-pub(crate) use fields::{ids_in, topic_name};
 pub(crate) use groups::{groups_from, names_from};
 pub(super) use ignored::Ignored;
 pub(super) use members::id_in_key;

@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
-use super::{fields::ids_in, rules::rules_in};
+use super::rules::rules_in;
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
@@ -20,8 +20,8 @@ pub(super) fn published_from(field: &Field<'_>) -> Result<Published, Error> {
     let object = field.object("a published rule", &known)?;
     Ok(Published {
         source: object.required("source", "the rule's source")?.choice(&SOURCES)?,
-        drained: ids_in(&object, "drained")?,
-        demoted: ids_in(&object, "demoted")?,
+        drained: object.broker_ids("drained")?,
+        demoted: object.broker_ids("demoted")?,
         suspects: object.get("suspects")?.map_or(Ok(Vec::new()), |it| suspects_from(&it))?,
         deployments: object.get("deployments")?.map_or(Ok(Vec::new()), |it| deployments_from(&it))?,
         problem: object.optional_text("problem", "a reason", MAX_NAME_BYTES)?.map(Into::into),

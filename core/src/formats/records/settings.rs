@@ -1,7 +1,6 @@
 //! Reads the settings of a snapshot.
 
 use super::{
-    fields::ids_in,
     published::published_from,
     rules::{exemptions_from, rules_in},
 };
@@ -34,9 +33,9 @@ pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
             ErrorCode::InvalidRequest,
         )?,
         published: object.get("published")?.as_ref().map(published_from).transpose()?,
-        retiring: ids_in(&object, "retiring")?,
-        demoted: ids_in(&object, "demoted")?,
-        new_brokers: ids_in(&object, "newBrokers")?,
+        retiring: object.broker_ids("retiring")?,
+        demoted: object.broker_ids("demoted")?,
+        new_brokers: object.broker_ids("newBrokers")?,
         no_rule: object.flag_or("noRule", false)?,
         exempt: object.get("exempt")?.as_ref().map(exemptions_from).transpose()?,
     })
