@@ -1,5 +1,6 @@
 """A pickle opens with the same content, also in a later release."""
 
+import copy
 import dataclasses
 import json
 import pickle
@@ -213,3 +214,25 @@ def test_the_rules_in_a_pickle_of_version_0_4_still_replace_those_of_its_cluster
     opened = place_again(ruled, "place", json.dumps(request | given))
     expected = place(brokers, request["topics"], seed=1, canary=Canary("canary", interval))
     assert json.loads(opened.to_json())["topics"][0]["replicas"] == expected.topics["t"].replicas
+
+
+def marked_brokers():
+    brokers = [Broker(id, None, "canary" if id < 3 else "stable") for id in range(1, 7)]
+    return load(brokers=brokers, canary=Canary("canary", 2), retiring=[6]).brokers
+
+
+@pytest.mark.parametrize(
+    "copy_of",
+    [
+        lambda it: pickle.loads(pickle.dumps(it)),
+        lambda it: copy.deepcopy(list(it)),
+        lambda it: list(map(copy.copy, it)),
+        lambda _: unpickled("brokers-1.pickle"),
+    ],
+    ids=["pickle", "deepcopy", "copy", "stored"],
+)
+def test_copies_of_the_brokers_of_a_cluster_keep_its_rule_and_marks(copy_of):
+    brokers = copy_of(marked_brokers())
+    assert list(brokers) == list(marked_brokers())
+    rows = place(brokers, [Topic("t", 20, 2)], seed=1).topics["t"].replicas
+    assert [{id for row in rows[start::2] for id in row} for start in (0, 1)] == [{3, 4, 5}, {1, 2}]

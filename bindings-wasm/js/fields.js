@@ -81,21 +81,23 @@ export function withClusterRules(request) {
 
 /**
  * Like `withClusterRules`, for Kafka's bare placer. It takes only the rules, so it must not get the brokers of a cluster
- * whose rule is unknown, or that has brokers to avoid.
+ * whose rule is unknown, that has brokers to avoid, or whose exemptions a given rule would drop.
  */
 export function withPlainRules(request) {
   const facts = factsOf(storedField(request, "brokers"));
   if (!facts) return request;
   const { rules = [], noRule, rackAware, retiring, demoted, published = {} } = facts.settings ?? {};
-  const given = storedField(request, "rules");
-  const hasRule = !isMissing(storedField(request, "canary")) || !(isMissing(given) || given.length === 0);
+  const given = [storedField(request, "canary") ?? [], storedField(request, "rules") ?? []].flat();
+  const hasRule = given.length > 0;
+  const omitsExemptions = (rule) => isMissing(storedField(rule, "exempt")) && storedField(rule, "interval") !== 0;
+  const dropsExemptions = given.some(omitsExemptions) && !rules.every(omitsExemptions);
   const hasMarks = [retiring, demoted, published.drained, published.demoted, published.suspects].some(
     (it) => it?.length,
   );
-  if (hasMarks || (!hasRule && facts.notes.some(({ code }) => code === "RULE_UNKNOWN"))) {
+  if (hasMarks || dropsExemptions || (!hasRule && facts.notes.some(({ code }) => code === "RULE_UNKNOWN"))) {
     const message =
-      "brokers: their cluster has brokers to avoid, or an unread rule, and podstripe/place would ignore that; use the " +
-      "cluster's method place";
+      "brokers: their cluster has brokers to avoid, exemptions or an unread rule, and podstripe/place would ignore " +
+      "that; use the cluster's method place";
     throw new PlacementError({ code: "INVALID_REQUEST", message, field: "brokers" });
   }
   const ruled = hasRule ? request : withFields(request, noRule ? { canary: { interval: 0 } } : { rules });

@@ -94,3 +94,15 @@ test("the brokers of a cluster keep its rule beside an empty list of rules, and 
   for (const own of [marked.brokers, marked.brokers.slice(0, -1)])
     assert.throws(() => replicas({ brokers: own }), { code: "INVALID_REQUEST", field: "brokers" });
 });
+
+test("a rule beside the brokers of a cluster must state the exemptions that it replaces", async () => {
+  const { load } = await import(packageFile("podstripe/node.js"));
+  const { brokers, canary, ...request } = kip();
+  const exempt = { topics: request.topics.map(({ name }) => name) };
+  const exempting = load([], { brokers, canary: { ...canary, exempt } }).brokers;
+  const replicas = (given) => api.toReplicaAssignment(api.place({ ...request, brokers: exempting, ...given }));
+  for (const given of [{ canary }, { rules: [canary] }])
+    assert.throws(() => replicas(given), { code: "INVALID_REQUEST", field: "brokers" });
+  assert.equal(replicas({ canary: { ...canary, exempt } }), replicas({}));
+  assert.equal(replicas({ canary: { ...canary, exempt: {} } }), replicas(kip()));
+});

@@ -130,7 +130,7 @@ def _exports(core: Core) -> dict[str, str]:
         for node in ast.parse(path.read_bytes()).body:
             if isinstance(node, ast.FunctionDef) and node.name in calls:
                 homes[node.name] = path.stem
-            if isinstance(node, ast.ClassDef) and path.stem in ("_errors", "_types"):
+            if isinstance(node, ast.ClassDef) and path.stem in ("_errors", "_types") and node.name[0] != "_":
                 homes[node.name] = path.stem
     return homes | {name: home for home, names in OTHER_NAMES.items() for name in names}
 

@@ -305,7 +305,6 @@ from ._types import (
     Spec as Spec,
     Topic as Topic,
     Unknown as Unknown,
-    _OfCluster as _OfCluster,
 )
 
 __all__: list[str]

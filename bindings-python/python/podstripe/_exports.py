@@ -242,7 +242,6 @@ HOMES = {
     "WatchedTopic": "_results.common",
     "WhatIf": "_results.common",
     "WorstFailure": "_results.audit",
-    "_OfCluster": "_types",
     "apply_step": "_calls",
     "assign_partitions": "_assign",
     "audit": "_calls",

@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final, Literal
+from typing import Any, Final, Literal, SupportsIndex
 
 from ._ids import IdsLike
 from ._keyed import with_key
@@ -33,6 +33,13 @@ class _OfCluster(Record):
     """Has a slot, which is no field, for the settings and notes of the cluster that a broker comes from."""
 
     __slots__ = ("_facts",)
+
+    def __reduce_ex__(self, protocol: SupportsIndex) -> str | tuple[Any, ...]:
+        """Keeps the slot in a copy or a pickle, whose state otherwise has only the fields."""
+        reduced = super().__reduce_ex__(protocol)
+        if isinstance(reduced, str) or not hasattr(self, "_facts"):
+            return reduced
+        return (*reduced[:2], {name: getattr(self, name) for name in (*self.__slots__, "_facts")})
 
 
 @with_added_fields
