@@ -3560,11 +3560,11 @@ export interface PublishStep {
 }
 /** The requests that create a placement on a cluster. */
 export interface CreateStep {
-  /** `rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`. */
+  /** `confirm` if a topic has actions, `done` if the cluster has all the partitions, or else `rejected`. */
   status: StepStatus;
   /** The findings of `validate`, and any about the rule. The reason for a rejection comes first. */
   findings: Finding[];
-  /** The topics, in the order of the placement. Empty if it is rejected. */
+  /** The topics, in the order of the placement. Empty if an error applies to all of them. */
   topics: TopicStep[];
 }
 /** What to do for one topic. With neither actions nor an error, the cluster already has its partitions. */

@@ -71,6 +71,22 @@ def test_each_topic_has_its_own_actions_or_error():
     assert sizes == [("createTopic", 0, 5000), ("addPartitions", 5000, 5000), ("addPartitions", 10_000, 2000)]
 
 
+@pytest.mark.parametrize("wanted", [topic("old"), topic("wide", factor=7)])
+def test_a_topic_with_an_error_is_never_done(wanted):
+    now = cluster(10)
+    placed = now.place([topic(), wanted], seed=1, errors="report")
+    assert now.create_step(placed).status == "confirm"
+    last = now.after(now.place([topic()], seed=1)).create_step(placed)
+    assert (last.status, [bool(it.error) for it in last.topics]) == ("rejected", [False, True])
+
+
+def test_a_broker_without_a_pod_stops_only_the_topics_with_canary_partitions():
+    brokers = [it | {"pod": "canary" if it["id"] > 3 else None} for it in BROKERS]
+    now = load(brokers=brokers, current=[OLD], canary=Canary("canary", 2))
+    placed = now.place([topic("z", 1), topic("m", 40), topic("a", 1)], seed=1)
+    assert [it.name for it in now.create_step(placed).topics if it.error] == ["m"]
+
+
 def test_a_repeated_call_has_nothing_to_do():
     placed = cluster(10).add_partitions("old", 3, seed=1)
     assert cluster(10).create_step(placed).topics[0].actions[0].kind == "addPartitions"

@@ -114,6 +114,16 @@ def test_depending_on_one_pod_is_a_warning_if_the_rules_allow_better(pods, befor
     assert any("which no rule requires: t-0" in finding.message for finding in found) == (severity == "warning")
 
 
+@pytest.mark.parametrize(
+    ("partition", "before", "severity"), [(1, [4, 5, 6], "error"), (1, [4, 5, 7], "warning"), (0, [1, 2, 3], "warning")]
+)
+def test_a_broker_without_a_pod_is_an_error_only_if_it_weakens_isolation(partition, before, severity):
+    row = {"topic": "t", "partition": partition, "replicas": [*before[:2], 8]}
+    request = {"brokers": brokers("abcabccc", "sssccc--"), "current": topic(before, before), "canary": CANARY}
+    findings = podstripe.validate({"partitions": [row]}, **request).findings
+    assert [it.severity for it in findings if it.code == "PODLESS_BROKER"] == [severity]
+
+
 def test_isolation_onto_brokers_without_a_pod_is_incomplete():
     planned = podstripe.isolate(brokers("abcabc", "---ccc"), topic([1, 2, 3], [1, 2, 3]), canary=CANARY)
     [finding] = planned.findings

@@ -64,6 +64,13 @@ def with_lost_rule():
     return load(cluster.snapshot(), pods=PODS).to_json()
 
 
+def with_podless_broker():
+    """Returns an isolated cluster whose pods do not list broker 4."""
+    snapshot = json.loads(load(with_lost_rule(), canary=Canary("canary", 10)).to_json())
+    del snapshot["brokers"][3]["pod"]
+    return json.dumps(snapshot)
+
+
 def with_retiring():
     return load(healthy(), retiring=[1]).to_json()
 
@@ -138,6 +145,13 @@ HARMS = {
     "a drain has pods and no rule": (with_lost_rule, ("drain", [[4]]), "drain --broker-list 4", "LEAVES_POD"),
     "a placement has pods and no rule": (with_lost_rule, ("place", [[NEW]]), PLACE, "PODS_WITHOUT_RULE"),
     "a generated plan has pods and no rule": (with_lost_rule, ("generate", []), "generate", "LEAVES_POD"),
+    "a placement leaves the pod": (
+        with_podless_broker,
+        ("place", [[NEW | {"partitions": 200}]]),
+        "place --topic new --partitions 200 --replication-factor 3",
+        "PODLESS_BROKER",
+    ),
+    "a drain leaves the pod": (with_podless_broker, ("drain", [[1]]), "drain --broker-list 1", "PODLESS_BROKER"),
     "a generated plan names a retiring broker": (
         with_retiring,
         ("generate", [{"brokerIds": [1, 2, 3, 4, 5, 6]}]),

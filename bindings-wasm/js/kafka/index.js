@@ -84,9 +84,9 @@ export async function create(admin, placement, options) {
   };
   let step = await plan();
   // A topic of a file that someone else has created is compared in all its configs.
-  if (step.status !== "rejected" && step.topics.some(({ error }) => error !== undefined)) step = await plan(true);
+  if (step.topics.some(({ error }) => error !== undefined)) step = await plan(true);
   const [reason] = step.findings;
-  if (step.status === "rejected" && reason) {
+  if (step.status === "rejected" && step.topics.length === 0 && reason) {
     // An unknown rule may be a connection fault, and its message says how to read it.
     const override = reason.code === "RULE_CONFLICT" ? " To create the topics anyway, pass ignoreClusterRule." : "";
     throw new ClusterError(reason.code, `Nothing was created: ${reason.message}.${override}`, {

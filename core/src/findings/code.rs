@@ -235,7 +235,7 @@ codes! {
         PlanStale = "PLAN_STALE",
         /// No plan is returned because the goal is unreachable. A partial plan can be requested.
         PlanWithheld = "PLAN_WITHHELD",
-        /// A broker with replicas has no pod, so it belongs to every pod.
+        /// A broker with replicas has no pod, so it belongs to every pod. It is an error to put more replicas of a canary partition on such brokers.
         PodlessBroker = "PODLESS_BROKER",
         /// Brokers have no pod, so they host partitions of every pod.
         PodlessBrokers = "PODLESS_BROKERS",
@@ -475,6 +475,7 @@ impl FindingCode {
             | Self::OfflineBroker
             | Self::OfflinePartition
             | Self::PartialView
+            | Self::PodlessBroker
             | Self::ProbeUnavailable
             | Self::ProtectedTopic
             | Self::QuorumLost

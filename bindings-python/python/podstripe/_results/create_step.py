@@ -22,11 +22,11 @@ class CreateStep(Answer):
     """The requests that create a placement on a cluster."""
 
     status: StepStatus
-    """`rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`."""
+    """`confirm` if a topic has actions, `done` if the cluster has all the partitions, or else `rejected`."""
     findings: Rows[Finding]
     """The findings of `validate`, and any about the rule. The reason for a rejection comes first."""
     topics: Rows[TopicStep]
-    """The topics, in the order of the placement. Empty if it is rejected."""
+    """The topics, in the order of the placement. Empty if an error applies to all of them."""
 
 
 @with_added_fields

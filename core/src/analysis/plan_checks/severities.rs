@@ -35,14 +35,13 @@ impl Grader<'_> {
     /// Sets the severities, and removes the findings that do not apply.
     pub(super) fn grade(&self, findings: Vec<Finding>) -> Result<Vec<Finding>, Error> {
         let mut sorted = Cow::Borrowed(self.rows);
-        if findings.iter().any(|it| it.partition.is_some()) && !sorted.is_sorted_by_key(Row::key) {
+        let needs_rows = |it: &Finding| it.partition.is_some() || it.code == FindingCode::PodlessBroker;
+        if findings.iter().any(needs_rows) && !sorted.is_sorted_by_key(Row::key) {
             sort_rows(sorted.to_mut());
         }
         let mut graded = Vec::with_capacity(findings.len());
         for finding in findings {
-            let key = finding.topic.as_deref().zip(finding.partition);
-            let at = key.and_then(|key| sorted.binary_search_by(|row| row.key().cmp(&key)).ok());
-            if let Some(severity) = self.severity(&finding, at.and_then(|at| sorted.get(at)))? {
+            if let Some(severity) = self.severity(&finding, &sorted)? {
                 graded.push(Finding { severity, ..finding });
             }
         }
@@ -50,9 +49,11 @@ impl Grader<'_> {
     }
 
     /// The table. Returns `None` for a finding that does not apply.
-    fn severity(&self, finding: &Finding, row: Option<&Row<'_>>) -> Result<Option<Severity>, Error> {
+    fn severity(&self, finding: &Finding, sorted: &[Row<'_>]) -> Result<Option<Severity>, Error> {
         use FindingCode as Code;
         use Purpose::{Apply, Create, Estimate, Plan, Validate};
+        let key = finding.topic.as_deref().zip(finding.partition);
+        let row = key.and_then(|key| sorted.get(sorted.binary_search_by(|row| row.key().cmp(&key)).ok()?));
         let (goal, gate) = (&self.details.goal, self.purpose.consent());
         let risk = |is_accepted: fn(Consent) -> bool| {
             gate.map_or(finding.severity, |consent| unless_accepted(is_accepted(consent)))
@@ -106,6 +107,10 @@ impl Grader<'_> {
             (Code::IsolationBroken | Code::RuleIgnored, Create(consent)) => {
                 unless_accepted(consent.broken_rule)
             }
+            // The rule admits such a broker, but the partition is then not confined to its pod.
+            (Code::PodlessBroker, _) if self.weakens_isolation(finding, sorted)? => {
+                risk(|consent| consent.broken_rule)
+            }
             (Code::MoveBlocksWrites, _) => risk(|consent| consent.blocked_writes),
             (Code::RacksNarrow, _) if row.is_some_and(|row| self.loses_rack(row)) => {
                 risk(|consent| consent.fewer_racks)
@@ -142,6 +147,24 @@ impl Grader<'_> {
             let is_new = |id: &BrokerId| !before.contains(id) && self.known.is_live(*id);
             row.replicas.iter().any(|id| finding.brokers.contains(id) && is_new(id))
         })
+    }
+
+    /// Returns whether a finding's brokers give an isolated partition more replicas without a pod than it had.
+    fn weakens_isolation(&self, finding: &Finding, sorted: &[Row<'_>]) -> Result<bool, Error> {
+        let Some(judge) = self.known.judge else { return Ok(false) };
+        let is_podless = |id: &&BrokerId| judge.broker(**id).is_some_and(|broker| broker.pod.is_none());
+        let topic = finding.topic.as_deref();
+        let rows = sorted.iter().skip(sorted.partition_point(|row| Some(row.topic) < topic));
+        let rows = rows.take_while(|row| topic.is_none_or(|name| row.topic == name));
+        for row in rows.filter(|row| row.replicas.iter().any(|id| finding.brokers.contains(id))) {
+            let before = located(self.topics, row).map_or(&[][..], |(_, now)| &now.replicas);
+            if row.replicas.iter().filter(is_podless).count() > before.iter().filter(is_podless).count()
+                && judge.confines(judge.set_for(row.topic, row.partition)?)
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Returns whether a partition of a listed topic with an unknown min ISR has one replica, before or after its move.

@@ -46,11 +46,11 @@ pub(crate) const SIGNATURE: Signature = Signature {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct CreateStep {
-    /// `rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`.
+    /// `confirm` if a topic has actions, `done` if the cluster has all the partitions, or else `rejected`.
     status: StepStatus,
     /// The findings of `validate`, and any about the rule. The reason for a rejection comes first.
     findings: Vec<Finding>,
-    /// The topics, in the order of the placement. Empty if it is rejected.
+    /// The topics, in the order of the placement. Empty if an error applies to all of them.
     topics: Vec<TopicStep>,
 }
 
@@ -115,12 +115,14 @@ impl ClusterModel<'_> {
             return Ok(CreateStep { status: StepStatus::Rejected, findings, topics: Vec::new() });
         }
         let topics = topic_steps(placement, &remaining.creations, &findings);
-        let has_actions = topics.iter().any(|topic| !topic.actions.is_empty());
-        Ok(CreateStep {
-            status: if has_actions { StepStatus::Confirm } else { StepStatus::Done },
-            findings,
-            topics,
-        })
+        let status = if topics.iter().any(|topic| !topic.actions.is_empty()) {
+            StepStatus::Confirm
+        } else if topics.iter().any(|topic| topic.error.is_some()) {
+            StepStatus::Rejected
+        } else {
+            StepStatus::Done
+        };
+        Ok(CreateStep { status, findings, topics })
     }
 
     /// Returns the errors that follow from how a placement was made, and that this cluster may not show.
