@@ -115,11 +115,20 @@ def test_depending_on_one_pod_is_a_warning_if_the_rules_allow_better(pods, befor
 
 
 @pytest.mark.parametrize(
-    ("partition", "before", "severity"), [(1, [4, 5, 6], "error"), (1, [4, 5, 7], "warning"), (0, [1, 2, 3], "warning")]
+    ("pods", "partition", "before", "severity"),
+    [
+        ("sssccc--", 1, [4, 5, 6], "error"),
+        ("sssccc--", 0, [1, 2, 3], "error"),
+        # The replica had no pod before either.
+        ("sssccc--", 1, [4, 5, 7], "warning"),
+        # The pod is too small without such brokers.
+        ("ss-ccc--", 0, [1, 2, 4], "warning"),
+        ("ssscc---", 1, [4, 5, 1], "warning"),
+    ],
 )
-def test_a_broker_without_a_pod_is_an_error_only_if_it_weakens_isolation(partition, before, severity):
+def test_a_broker_without_a_pod_is_an_error_only_if_the_pod_has_enough(pods, partition, before, severity):
     row = {"topic": "t", "partition": partition, "replicas": [*before[:2], 8]}
-    request = {"brokers": brokers("abcabccc", "sssccc--"), "current": topic(before, before), "canary": CANARY}
+    request = {"brokers": brokers("abcabccc", pods), "current": topic(before, before), "canary": CANARY}
     findings = podstripe.validate({"partitions": [row]}, **request).findings
     assert [it.severity for it in findings if it.code == "PODLESS_BROKER"] == [severity]
 

@@ -1,5 +1,6 @@
 """With the defaults, no harmful change comes out of any route."""
 
+import contextlib
 import json
 import os
 import pickle
@@ -62,6 +63,13 @@ def with_lost_rule():
     ruled = load(cluster.snapshot(), pods=PODS, canary=Canary("canary", 10))
     cluster.run(json.loads(ruled.isolate(internal_topics=True).to_reassignment_json()))
     return load(cluster.snapshot(), pods=PODS).to_json()
+
+
+def with_only_the_canary_pod():
+    snapshot = json.loads(with_lost_rule())
+    for broker in snapshot["brokers"][3:]:
+        del broker["pod"]
+    return json.dumps(snapshot)
 
 
 def with_podless_broker():
@@ -145,6 +153,13 @@ HARMS = {
     "a drain has pods and no rule": (with_lost_rule, ("drain", [[4]]), "drain --broker-list 4", "LEAVES_POD"),
     "a placement has pods and no rule": (with_lost_rule, ("place", [[NEW]]), PLACE, "PODS_WITHOUT_RULE"),
     "a generated plan has pods and no rule": (with_lost_rule, ("generate", []), "generate", "LEAVES_POD"),
+    "a drain has one pod and no rule": (
+        with_only_the_canary_pod,
+        ("drain", [[4]]),
+        "drain --broker-list 4",
+        "LEAVES_POD",
+    ),
+    "a placement has one pod and no rule": (with_only_the_canary_pod, ("place", [[NEW]]), PLACE, "PODS_WITHOUT_RULE"),
     "a placement leaves the pod": (
         with_podless_broker,
         ("place", [[NEW | {"partitions": 200}]]),
@@ -285,6 +300,38 @@ def test_python_exports_no_harmful_change(snapshot, call, line, code):
         except PlacementError as error:
             assert error.code == "EXPORT_REFUSED" or "has no plan" in str(error), (name, error)
     assert not exported
+    # A run reads the cluster itself, and may see neither the pods nor what else the planner has complained about.
+    plans = [result, result.to_json(), getattr(result, "plan", result)]
+    for now in (snapshot(), load(snapshot(), canary=Canary("canary", 0)).to_json()):
+        runs = [lambda it=it, now=now: podstripe.apply_step(now, 0, plan=it, first=True) for it in plans]
+        for run in [*runs, lambda now=now: load(now).create_step(result)]:
+            with contextlib.suppress(podstripe.InvalidRequestError):
+                assert run().status == "rejected"
+
+
+@pytest.mark.parametrize("snapshot", [with_lost_rule, with_podless_broker])
+def test_a_placement_with_an_error_runs_only_if_the_caller_says_so(snapshot):
+    cluster, now = load(snapshot()), load(healthy())
+    placed = cluster.place([NEW | {"partitions": 200}])
+    assert now.create_step(placed).status == "rejected"
+    assert now.create_step(placed, ignore_cluster_rule=True).status == "confirm"
+    steps = [
+        podstripe.apply_step(now, 0, plan=it, first=True) for it in (placed, now.save_plan(placed, allow_errors=True))
+    ]
+    assert [it.status for it in steps] == ["rejected", "confirm"] and steps[0].findings[0].code == "CHANGE_REJECTED"
+
+
+def test_a_drain_avoids_a_broker_without_a_pod():
+    snapshot = json.loads(with_lost_rule())
+    snapshot["brokers"].append({"id": 10, "rack": snapshot["brokers"][6]["rack"]})
+    planned = load(snapshot, canary=Canary("canary", 10)).drain(7)
+    assert {id for move in planned.moves for id in move.added} == {4} and planned.verdict == "fine"
+
+
+def test_a_result_runs_with_the_option_that_names_its_risk():
+    cluster = load(with_a_lone_rack())
+    step = podstripe.apply_step(cluster, 0, plan=cluster.drain(2), first=True, allow_fewer_racks=True)
+    assert step.status == "confirm"
 
 
 @each_harm

@@ -28,6 +28,8 @@ pub(crate) enum Doubt {
     Retiring,
     /// It has no mark, but seems to have been emptied on purpose. Only the placers and `recommend` consider this.
     LooksDrained,
+    /// It has no pod, so it may belong to another than a partition's. Only the planners that replace replicas consider this.
+    NoPod,
     /// It may get replicas, but no leadership.
     Demoted,
     /// A volume is over the disk limit. It may lead, but gets no replicas.
@@ -46,6 +48,7 @@ impl Doubt {
             Self::Suspect => "suspect",
             Self::Retiring => "retiring",
             Self::LooksDrained => "looks drained",
+            Self::NoPod => "no pod",
             Self::Demoted => "demoted",
             Self::Full => "too full",
         }

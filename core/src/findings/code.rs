@@ -35,7 +35,7 @@ codes! {
         CannotFinish = "CANNOT_FINISH",
         /// New partitions would reject writes with acks=all, because too few of their replicas are in sync.
         CannotTakeWrites = "CANNOT_TAKE_WRITES",
-        /// A cluster from `after`, or a set of batches, comes from a change that has errors.
+        /// A cluster from `after`, a set of batches or the plan of a run comes from a change that has errors.
         ChangeRejected = "CHANGE_REJECTED",
         /// Configs in a topics file are not compared with those of existing topics, because no input shows them.
         ConfigsUnknown = "CONFIGS_UNKNOWN",
@@ -235,7 +235,7 @@ codes! {
         PlanStale = "PLAN_STALE",
         /// No plan is returned because the goal is unreachable. A partial plan can be requested.
         PlanWithheld = "PLAN_WITHHELD",
-        /// A broker with replicas has no pod, so it belongs to every pod. It is an error to put more replicas of a canary partition on such brokers.
+        /// A broker with replicas has no pod, so it belongs to every pod. It is an error to move or place replicas there if their pod has enough brokers.
         PodlessBroker = "PODLESS_BROKER",
         /// Brokers have no pod, so they host partitions of every pod.
         PodlessBrokers = "PODLESS_BROKERS",

@@ -133,7 +133,7 @@ impl<'j> Fullness<'j> {
         let level = if self.has_sizes() { self.disks.at(self.index(broker)).level(0) >> 10 } else { 0 };
         let tier = match self.doubt(broker) {
             None => 0,
-            Some(Doubt::Full | Doubt::Suspect) => 1,
+            Some(Doubt::Full | Doubt::Suspect | Doubt::NoPod) => 1,
             // A copy to such a broker may never finish.
             Some(_) => 2,
         };

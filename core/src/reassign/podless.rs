@@ -1,4 +1,4 @@
-//! Reports isolation that brokers without a pod make ineffective.
+//! Avoids brokers without a pod, and reports the isolation that they make ineffective.
 //!
 //! Such a broker belongs to every pod, so its replicas satisfy every rule and `isolate` leaves them where they are.
 
@@ -10,6 +10,14 @@ use crate::{
     error::{Error, count_of, named},
     state::{ClusterState, Plan, PlanEntry},
 };
+
+/// Returns the brokers without a pod, if there is a rule and every partition may also use brokers that have one.
+pub(super) fn avoidable(judge: &Judge<'_>) -> Vec<BrokerId> {
+    let has_pod = |id: &BrokerId| judge.broker(*id).is_some_and(|broker| broker.pod.is_some());
+    let has_choice = !judge.eligibility().active_rules().is_empty()
+        && judge.all_members().all(|set| set.ids().iter().any(has_pod));
+    judge.index().ids().iter().copied().filter(|id| has_choice && !has_pod(id)).collect()
+}
 
 /// Returns a finding if some live brokers have a pod and others do not. `rebalance` moves nothing between the two.
 pub(super) fn podless_bystanders(judge: &Judge<'_>) -> Option<Finding> {

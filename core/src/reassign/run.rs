@@ -13,14 +13,14 @@ use super::{
     load::Loads,
     obstacles::Obstacles,
     planner::Planner,
-    podless::{podless_bystanders, podless_replicas},
+    podless::{avoidable, podless_bystanders, podless_replicas},
     pools::Pools,
     receivers::{filled_unnamed, kept_while_down, left_empty, moved_by_cordon},
     search::{rebalance::Rebalanced, removals::polish, setup::Scope},
 };
 use crate::{
     analysis::{
-        Counts, CurrentUse, Diff, DiskUse, Finding, FindingCode, Judge, KafkaVersion, Known, Ledger,
+        Counts, CurrentUse, Diff, DiskUse, Doubt, Finding, FindingCode, Judge, KafkaVersion, Known, Ledger,
         PlanOptions, Proposal, Purpose, Review, Severity, Sizes, by_name, hollow_in_plan, hollow_replicas,
         is_shared, large_partition, leaders_left_skewed, percent_tenths, plan_totals, topics_of, unknowns,
     },
@@ -77,7 +77,9 @@ fn plan_within(
     let PlanInput { goal, kafka_version, min_isr, .. } = *input;
     let stated = &input.stated_goal(before);
     let judge = &before.pursuing(stated);
-    let doubts = &input.doubts(judge, &ledger);
+    let replaces = !input.is_optional() && *goal != Goal::BalanceLeaders;
+    let podless = if replaces { avoidable(judge) } else { Vec::new() };
+    let doubts = &input.doubts(judge, &ledger).with(&podless, Doubt::NoPod);
     let (options, limits) = (PlanOptions { min_isr, kafka_version }, &limits_for(judge, input, stated));
     let (mut current, mut positions) = (Cow::Borrowed(input.current), usize::MAX);
     let mut closed = judge.index().ids().to_vec();

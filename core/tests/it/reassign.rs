@@ -206,6 +206,11 @@ fn cluster(rows: &[Drawn], fenced: usize) -> (Value, Value) {
     (json!(brokers), json!([{"name": "t", "partitions": partitions}]))
 }
 
+fn errors(result: &Value) -> impl Iterator<Item = &str> {
+    let findings = result["findings"].as_array().unwrap().iter();
+    findings.filter(|it| it["severity"] == "error").map(|it| it["code"].as_str().unwrap())
+}
+
 /// The topics once a plan is executed.
 fn applied(current: &Value, plan: &Value) -> Value {
     let mut current = current.clone();
@@ -228,6 +233,12 @@ proptest! {
         let canary = json!({"pod": "canary", "interval": 3});
         let request = json!({"brokers": brokers, "current": current, "canary": canary, "partial": true});
         let planned = call("isolate", &request);
+        // Without the fenced broker, a pod may lack a rack, or need the broker that has no pod. The plan must say so.
+        let only_foretold = |valid: &Value| {
+            errors(valid).all(|code| {
+                fenced < 9 && ["RACKS_NARROW", "REDUNDANCY_REDUCED", "PODLESS_BROKER"].contains(&code) && errors(&planned).next().is_some()
+            })
+        };
         let after = applied(&current, &planned["plan"]);
         let audit = |current: &Value| call("audit", &json!({"brokers": brokers, "current": current, "canary": canary}));
         let unreachable: u64 = planned["unreachable"].as_array().unwrap().iter().map(|of| of["partitions"].as_u64().unwrap()).sum();
@@ -247,7 +258,7 @@ proptest! {
             let parts = call("batches", &json!({"brokers": brokers, "current": current, "plan": planned["plan"], "maxPartitions": 2}));
             for batch in parts["batches"].as_array().unwrap() {
                 let valid = call("validate", &json!({"brokers": brokers, "current": now, "plan": batch["plan"]}));
-                prop_assert_eq!(&valid["counts"]["error"], &json!(0), "{}", valid["findings"]);
+                prop_assert!(only_foretold(&valid), "{}", valid["findings"]);
                 let next = applied(&now, &batch["plan"]);
                 let (before, then) = (audit(&now), audit(&next));
                 prop_assert!(then["isolation"]["violations"].as_u64() <= before["isolation"]["violations"].as_u64());
@@ -267,7 +278,7 @@ proptest! {
         }
         if !planned["plan"]["partitions"].as_array().unwrap().is_empty() {
             let valid = call("validate", &json!({"brokers": brokers, "current": current, "plan": planned["plan"], "canary": canary}));
-            prop_assert_eq!(&valid["counts"]["error"], &json!(0), "{}", valid["findings"]);
+            prop_assert!(only_foretold(&valid), "{}", valid["findings"]);
         }
     }
 }

@@ -60,7 +60,7 @@ pub(super) fn check_new_replicas(
     };
     warn(code, &|id| retiring.contains(&id), what);
     warn(FindingCode::UnavailableBroker, &|id| judge.is_cordoned(id), "use a broker that is cordoned");
-    warn(FindingCode::PodlessBroker, &is_podless, &format!("use a broker that {PODLESS}"));
+    warn(FindingCode::PodlessBroker, &is_podless, &format!("use a broker that {PODLESS}; set its pod"));
     Ok(())
 }
 

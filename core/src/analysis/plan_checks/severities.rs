@@ -107,8 +107,8 @@ impl Grader<'_> {
             (Code::IsolationBroken | Code::RuleIgnored, Create(consent)) => {
                 unless_accepted(consent.broken_rule)
             }
-            // The rule admits such a broker, but the partition is then not confined to its pod.
-            (Code::PodlessBroker, _) if self.weakens_isolation(finding, sorted)? => {
+            // The rule admits such a broker, so that pods can be adopted gradually. But it may belong to another pod.
+            (Code::PodlessBroker, _) if self.bypasses_pod(finding, sorted)? => {
                 risk(|consent| consent.broken_rule)
             }
             (Code::MoveBlocksWrites, _) => risk(|consent| consent.blocked_writes),
@@ -149,8 +149,9 @@ impl Grader<'_> {
         })
     }
 
-    /// Returns whether a finding's brokers give an isolated partition more replicas without a pod than it had.
-    fn weakens_isolation(&self, finding: &Finding, sorted: &[Row<'_>]) -> Result<bool, Error> {
+    /// Returns whether a partition on a finding's brokers gets more replicas without a pod, although the brokers that
+    /// have one could hold it.
+    fn bypasses_pod(&self, finding: &Finding, sorted: &[Row<'_>]) -> Result<bool, Error> {
         let Some(judge) = self.known.judge else { return Ok(false) };
         let is_podless = |id: &&BrokerId| judge.broker(**id).is_some_and(|broker| broker.pod.is_none());
         let topic = finding.topic.as_deref();
@@ -158,10 +159,12 @@ impl Grader<'_> {
         let rows = rows.take_while(|row| topic.is_none_or(|name| row.topic == name));
         for row in rows.filter(|row| row.replicas.iter().any(|id| finding.brokers.contains(id))) {
             let before = located(self.topics, row).map_or(&[][..], |(_, now)| &now.replicas);
-            if row.replicas.iter().filter(is_podless).count() > before.iter().filter(is_podless).count()
-                && judge.confines(judge.set_for(row.topic, row.partition)?)
-            {
-                return Ok(true);
+            if row.replicas.iter().filter(is_podless).count() > before.iter().filter(is_podless).count() {
+                let members =
+                    judge.members(judge.set_for(row.topic, row.partition)?).map_or(&[][..], |it| it.ids());
+                if members.len() - members.iter().filter(is_podless).count() >= row.replicas.len() {
+                    return Ok(true);
+                }
             }
         }
         Ok(false)

@@ -297,31 +297,31 @@ fn of_topics(plan: &[Row<'_>], topics: &Topics<'_>, given: Option<u32>, findings
     }
 }
 
-/// Partitions that are in one pod now, and have a replica in another when the plan has been executed.
+/// Partitions that are in one pod now, or in none, and have a replica in another when the plan has been executed.
 fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, findings: &mut Vec<Finding>) {
     let pod_of = |id: &BrokerId| judge.broker(*id).and_then(|broker| broker.pod.as_deref());
-    let pods = judge.cluster().brokers().iter().filter_map(|broker| broker.pod.as_deref());
-    let mut leaving: SortedMap<&str, Vec<String>> = pods.map(|pod| (pod, Vec::new())).collect();
+    let pods = judge.cluster().brokers().iter().map(|broker| broker.pod.as_deref());
+    let mut leaving: SortedMap<Option<&str>, Vec<String>> = pods.map(|pod| (pod, Vec::new())).collect();
     for row in plan {
         let Some(now) = partition_of(topics, row).filter(|now| now.replicas != row.replicas) else {
             continue;
         };
         let target = now.target();
-        let Some(pod) = target.first().and_then(pod_of) else { continue };
-        let stays = |id: &BrokerId| pod_of(id).is_none_or(|other| other == pod);
+        let pod = target.iter().find_map(pod_of);
+        let stays = |id: &BrokerId| pod_of(id).is_none_or(|other| Some(other) == pod);
         if target.iter().all(stays)
             && !row.replicas.iter().all(stays)
-            && let Some(partitions) = leaving.get_mut(pod)
+            && let Some(partitions) = leaving.get_mut(&pod)
         {
             partitions.push(format!("{}-{}", row.topic, row.partition));
         }
     }
     for (pod, partitions) in leaving.iter().filter(|(_, partitions)| !partitions.is_empty()) {
         let message = format!(
-            "brokers have pods but no rule is given: {} {} pod {}: {}",
+            "brokers have pods but no rule is given: {} {} {}: {}",
             count_of("partition", partitions.len()),
             if partitions.len() == 1 { "leaves" } else { "leave" },
-            brief(pod),
+            pod.map_or_else(|| "the brokers without a pod".into(), |pod| format!("pod {}", brief(pod))),
             listed(partitions)
         );
         findings.push(Finding::new(FindingCode::LeavesPod, Severity::Warning, message));

@@ -3,7 +3,10 @@
 use alloc::{collections::BTreeMap, string::String, sync::Arc, vec::Vec};
 
 use super::{
-    inputs::{OBSERVATION, OVERRIDE, RULE_TOPIC, RUN, facts_from, labelled, now_from, saved_plan_from},
+    inputs::{
+        OBSERVATION, OVERRIDE, RULE_TOPIC, RUN, error_of_plan, facts_from, labelled, now_from,
+        saved_plan_from,
+    },
     inspections::{TOPIC_OVERRIDES, accepted_from, inspections_from, overrides_from},
 };
 use crate::{
@@ -118,12 +121,14 @@ impl ApplyRequest {
         if let Some(field) = object.get("writeRates")? {
             cluster.write_rates = write_rates_from(&field)?;
         }
+        let (plan, first) = (object.get("plan")?, object.flag_or("first", false)?);
         Ok(Self {
             cluster,
             now: now_from(object)?,
-            plan: object.get("plan")?.as_ref().map(saved_plan_from).transpose()?,
+            plan: plan.as_ref().map(saved_plan_from).transpose()?,
+            plan_error: plan.filter(|_| first).and_then(|it| error_of_plan(it.value())),
             journal: journal.map(ApplyJournal::from_text).transpose()?,
-            first: object.flag_or("first", false)?,
+            first,
             failures: failures_from(object)?,
             rules,
             cancel: object.flag_or("cancel", false)?,

@@ -103,6 +103,9 @@ impl ClusterModel<'_> {
         let mut findings =
             Vec::from_iter(self.rule_finding(placement, &checked, unless_accepted(ignores_rule)));
         findings.extend(self.earlier_errors(placement));
+        if !ignores_rule {
+            findings.extend(pod_errors(placement, &checked));
+        }
         // The first finding has reported an unknown rule.
         checked.retain(|it| it.code != FindingCode::RuleUnknown);
         findings.append(&mut checked);
@@ -181,6 +184,21 @@ fn topic_steps(placement: &Value, creations: &[Creation<'_>], findings: &[Findin
         seen.insert(step.name.clone()).then_some(step)
     };
     items(placement, "topics").iter().chain(items(placement, "existing")).filter_map(step).collect()
+}
+
+/// Returns the errors about the pods and the rule that a placement was made with, unless the cluster shows them too.
+fn pod_errors(placement: &Value, checked: &[Finding]) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for code in [FindingCode::PodsWithoutRule, FindingCode::RuleIgnored, FindingCode::PodlessBroker] {
+        let is_error =
+            |it: &&Value| it.text_at("code") == Some(code.name()) && it.text_at("severity") == Some("error");
+        if let Some(error) = items(placement, "warnings").iter().find(is_error)
+            && checked.iter().all(|it| it.code != code)
+        {
+            findings.push(Finding::new(code, Severity::Error, error.text_at("message").unwrap_or_default()));
+        }
+    }
+    findings
 }
 
 fn items<'v>(result: &'v Value, list: &str) -> &'v [Value] {

@@ -1,6 +1,6 @@
 //! The fields that these requests share.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use crate::{
     api::{
@@ -8,11 +8,12 @@ use crate::{
             cluster::ClusterModel,
             read::{BROKERS, add_input, add_overrides, add_parts},
         },
+        placement::export::own_result,
         request::{
             declared::{Declared, fields},
             inputs::{
-                check_not_withheld, current_from, goal_of_result, plan_from_input, rollback_of_result,
-                time_from,
+                check_not_withheld, current_from, error_in, goal_of_result, origin_in, plan_from_input,
+                rollback_of_result, time_from,
             },
         },
     },
@@ -21,7 +22,7 @@ use crate::{
     formats::{Format, Half, Hints, Readers, SAVED_PLAN, read_text},
     limits::MAX_TEXT_BYTES,
     planning::ruled_cluster::RuledCluster,
-    state::{ClusterFacts, Snapshot, Subject, missing},
+    state::{ClusterFacts, PlanOrigin, Snapshot, Subject, missing},
     value::{Field, Object, Top, Value, checked_text},
 };
 
@@ -103,6 +104,15 @@ pub(super) fn saved_plan_from(field: &Field<'_>) -> Result<SavedPlan, Error> {
     }
     // The stored results of earlier releases have both beside the plan.
     plan.planned_from(&rollback_of_result(field)?).with_details(&goal_of_result(field)?.into())
+}
+
+/// Returns the error that a plan was made with, unless `apply` avoids it by pacing the moves.
+pub(super) fn error_of_plan(plan: &Value) -> Option<String> {
+    match plan {
+        Value::Text(text) => error_of_plan(&own_result(text)?),
+        _ if origin_in(plan).is_some_and(PlanOrigin::fails_only_at_once) => None,
+        _ => error_in(plan).map(Into::into),
+    }
 }
 
 /// Returns whether an input is a result of `generate`, or the output of `--generate`.

@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-use super::inputs::saved_plan_from;
+use super::inputs::{error_of_plan, saved_plan_from};
 use crate::{
     analysis::{Finding, FindingCode, Proposal, Severity},
     api::{
@@ -10,10 +10,8 @@ use crate::{
             cluster::ClusterModel,
             options::{Options, Reading},
         },
-        placement::export::check_export_of_text,
         request::{
             declared::{Declared, Signature, fields},
-            inputs::{error_in, origin_in},
             object::missing,
             parts,
         },
@@ -63,11 +61,8 @@ impl Options for SavedPlan {
     fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
         let field = reading.object.required("plan", "a plan")?;
         let saved = saved_plan_from(&field)?;
-        match field.value() {
-            _ if reading.object.flag_or("allowErrors", false)? => {}
-            result if origin_in(result).is_some_and(PlanOrigin::fails_only_at_once) => {}
-            Value::Text(text) => check_export_of_text(text, &|_| true)?,
-            result => refuse_error(error_in(result))?,
+        if !reading.object.flag_or("allowErrors", false)? {
+            refuse_error(error_of_plan(field.value()).as_deref())?;
         }
         Ok(saved)
     }

@@ -99,15 +99,17 @@ pub(crate) fn check_export(result: &Value, keeps_configs: &dyn Fn(&str) -> bool)
 
 /// Like [`check_export`], for an input that may be the JSON of a result or of a plan that podstripe has made.
 pub(crate) fn check_export_of_text(text: &str, keeps_configs: &dyn Fn(&str) -> bool) -> Result<(), Error> {
-    let is_own = ["\"seed\"", SAVED_PLAN, PLAN_ORIGIN].iter().any(|mark| text.contains(mark));
-    match is_own.then(|| Value::from_json("text", text.trim_start_matches('\u{feff}'))) {
+    match own_result(text).map(|result| check_export(&result, keeps_configs)) {
+        Some(Err(error)) if error.code() == ErrorCode::ExportRefused => Err(error),
         // The reader reports any other fault, with the right field.
-        Some(Ok(result)) => match check_export(&result, keeps_configs) {
-            Err(error) if error.code() == ErrorCode::ExportRefused => Err(error),
-            _ => Ok(()),
-        },
         _ => Ok(()),
     }
+}
+
+/// Parses a text if it is the JSON of a result or of a plan that podstripe has made.
+pub(crate) fn own_result(text: &str) -> Option<Value> {
+    let is_own = ["\"seed\"", SAVED_PLAN, PLAN_ORIGIN].iter().any(|mark| text.contains(mark));
+    is_own.then(|| Value::from_json("text", text.trim_start_matches('\u{feff}')).ok()).flatten()
 }
 
 /// Reads a placement, a plan, or a planner's result. The rows of one topic are adjacent, in the order of the source.

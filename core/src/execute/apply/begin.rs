@@ -32,6 +32,7 @@ use crate::{
         saved_plan::Target,
     },
     planning::ruled_cluster::RuledCluster,
+    spelling::Name,
     state::{Fact, PlacementDetails, Plan, Row, missing},
     value::ToJson,
 };
@@ -127,16 +128,7 @@ fn validate(
         run.chosen_throttle(),
         Severity::Error,
     ));
-    let purpose = Purpose::Apply(Consent {
-        factor_change: request.allow_replication_factor_change,
-        broken_rule: request.allow_isolation_violations,
-        blocked_writes: request.allow_blocked_writes,
-        fewer_racks: request.allow_fewer_racks,
-        suspect_leaders: request.allow_suspect_leaders,
-        retiring_brokers: request.allow_retiring_brokers,
-        running_moves: adopted > 0,
-        is_forecast: false,
-    });
+    let purpose = Purpose::Apply(Consent { running_moves: adopted > 0, ..request.consent() });
     let mut step = ruled.judged(|judge| {
         // The default limit is for moves, so it does not apply to a plan that only creates.
         let max_percent = if moved.is_empty() { request.max_disk_percent } else { run.max_disk_percent };
@@ -161,7 +153,11 @@ fn validate(
         review.not_checked.extend(is_preview.then_some(NotChecked::THROTTLES));
         review.findings.extend(unreadable_facts(observed, &moved, run.throttle.is_some() && !is_preview));
         review.findings.append(&mut findings);
-        let step = if review.findings.iter().any(|finding| finding.severity == Severity::Error) {
+        let has_error = |all: &[Finding]| all.iter().any(|finding| finding.severity == Severity::Error);
+        if !has_error(&review.findings) {
+            review.findings.extend(earlier_error(request));
+        }
+        let step = if has_error(&review.findings) {
             ApplyStep::rejected(review.findings, Some(judge))
         } else {
             ApplyStep::new(StepStatus::Confirm, summary(&moved, &new, adopted, request.clear_throttles))
@@ -186,6 +182,16 @@ fn validate(
         throttle: run.throttle.map(Into::into),
         ..with_records(step, request, observed, ruled, run)?
     })
+}
+
+/// Reports the error that the plan was made with. The cluster may not show it, as when the planner lacked the rule.
+fn earlier_error(request: &ApplyRequest) -> Option<Finding> {
+    let error = request.plan_error.as_ref().filter(|_| !request.accepts_a_risk())?;
+    let message = format_args!(
+        "the plan was made with an error: {error}. To run it anyway, save it with {}, and apply the saved plan",
+        Name("allowErrors")
+    );
+    Some(Finding::new(FindingCode::ChangeRejected, Severity::Error, message))
 }
 
 /// Creates the journal of a run, and returns it with the number of moves that are in progress already.

@@ -4,6 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::journal::ApplyJournal;
 use crate::{
+    analysis::{COMFORTABLE_PERCENT, Consent},
     cluster::BrokerId,
     execute::{Inspection, SavedPlan},
     planning::ruled_cluster::RuledCluster,
@@ -76,6 +77,8 @@ pub struct ApplyRequest {
     pub creates_rule_topic: bool,
     /// Why the driver cannot create that topic. A plan that retires a broker is then rejected.
     pub rule_topic_problem: Option<String>,
+    /// The error that the plan was made with, if it is a result that has not been saved.
+    pub(crate) plan_error: Option<String>,
 }
 
 impl ApplyRequest {
@@ -111,7 +114,30 @@ impl ApplyRequest {
             allow_retiring_brokers: false,
             creates_rule_topic: false,
             rule_topic_problem: None,
+            plan_error: None,
         }
+    }
+
+    /// Returns the risks that the options accept.
+    pub(super) const fn consent(&self) -> Consent {
+        Consent {
+            factor_change: self.allow_replication_factor_change,
+            broken_rule: self.allow_isolation_violations,
+            blocked_writes: self.allow_blocked_writes,
+            fewer_racks: self.allow_fewer_racks,
+            suspect_leaders: self.allow_suspect_leaders,
+            retiring_brokers: self.allow_retiring_brokers,
+            running_moves: false,
+            is_forecast: false,
+        }
+    }
+
+    /// Returns whether an option accepts a risk that a planner reports as an error.
+    pub(super) fn accepts_a_risk(&self) -> bool {
+        self.consent() != Consent::default()
+            || self.ignore_cluster_rule
+            || self.max_disk_percent > Some(COMFORTABLE_PERCENT)
+            || !self.accept_changes.is_empty()
     }
 }
 
