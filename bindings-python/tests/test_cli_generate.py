@@ -89,10 +89,12 @@ def test_canary_partitions_stay_in_their_pod(tmp_path: Path) -> None:
     rows = (f"\tTopic: t\tPartition: {id}\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n" for id in range(20))
     current.write_text("Topic: t\tPartitionCount: 20\tReplicationFactor: 3\tConfigs: \n" + "".join(rows))
     cluster = ("--brokers", FLEET, "--pods", FLEET_PODS, "--current", current, *CANARY)
-    plan = podstripe("generate", *cluster, "--seed", 1, "--reassignment-json")
+    refused = podstripe("generate", *cluster, "--seed", 1, "--reassignment-json")
+    assert refused.out == "" and "broker 30 has no pod" in refused.err
+    plan = podstripe("generate", *cluster, "--seed", 1, "--reassignment-json", "--allow-errors")
     checked = podstripe("validate", "-", *cluster, stdin=plan.out).out
     assert "ISOLATION_BROKEN" not in checked
-    assert checked.startswith("findings: 1 warning (broker 30 has no pod, so it belongs to every pod)\n")
+    assert checked.startswith("findings: 1 error (broker 30 has no pod, so it belongs to every pod)\n")
     assert "PODLESS_BROKER" in checked and "POD_DEPENDENCY" in checked
     without = podstripe("generate", *cluster[:-4], "--seed", 1, "--reassignment-json", "--allow-errors")
     assert "PODS_WITHOUT_RULE" in without.err

@@ -229,8 +229,9 @@ def test_the_disk_limit_of_a_placement_is_no_gate_for_its_creation(truth):
     cluster = loaded(truth)
     placed = cluster.place(NEW, max_disk_percent=50)
     assert serious(placed) == serious(cluster.validate(placed, max_disk_percent=50)) == {"DISK_FULL": "error"}
-    for plan in (placed, cluster.save_plan(placed, allow_errors=True)):
-        assert serious(cluster.validate(plan)) == serious(apply_step(cluster.to_json(), 0, plan=plan, first=True)) == {}
+    for plan, expected in ((placed, {"CHANGE_REJECTED": "error"}), (cluster.save_plan(placed, allow_errors=True), {})):
+        assert serious(cluster.validate(plan)) == {}
+        assert serious(apply_step(cluster.to_json(), 0, plan=plan, first=True)) == expected
     assert serious(cluster.create_step(placed)) == {}
 
 

@@ -28,7 +28,7 @@ pub(crate) enum Doubt {
     Retiring,
     /// It has no mark, but seems to have been emptied on purpose. Only the placers and `recommend` consider this.
     LooksDrained,
-    /// It has no pod, so it may belong to another than a partition's. Only the planners that replace replicas consider this.
+    /// Its pod is not set, so it may be the wrong one. Only the planners that replace replicas consider this.
     NoPod,
     /// It may get replicas, but no leadership.
     Demoted,

@@ -309,7 +309,8 @@ fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, finding
         let target = now.target();
         let pod = target.iter().find_map(pod_of);
         let stays = |id: &BrokerId| pod_of(id).is_none_or(|other| Some(other) == pod);
-        if target.iter().all(stays)
+        if target.iter().any(|id| judge.broker(*id).is_some())
+            && target.iter().all(stays)
             && !row.replicas.iter().all(stays)
             && let Some(partitions) = leaving.get_mut(&pod)
         {

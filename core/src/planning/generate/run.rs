@@ -126,6 +126,7 @@ pub(crate) fn generate_on(
             current: Some(current),
             disks: Some(&request.disks),
             version,
+            has_no_rule: request.place.states_rules() && cluster.rules.as_slice().is_empty(),
             ..*known
         };
         let mut review = Review::of(Proposal { purpose: Purpose::Plan, ..Proposal::moving(&rows) }, &known)?;

@@ -146,12 +146,11 @@ pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<Fin
 
 /// Reports brokers in several pods that no rule keeps apart. The rule may have been lost, unless the interval is given as 0.
 pub(crate) fn pods_without_rule(request: &PlaceRequest) -> Option<Finding> {
-    let is_stated = request.canary.is_some() || !request.rules.is_empty();
     // Some users name only the canary pod, so the running brokers without a pod count as another.
     let mut pods = request.brokers.iter().filter(|it| it.pod.is_some() || !it.fenced).map(|it| &it.pod);
     let first = pods.next()?;
     let message =
         "the brokers are in several pods and no rule is given; give it, or give a canary interval of 0";
-    (!is_stated && pods.any(|pod| pod != first))
+    (!request.states_rules() && pods.any(|pod| pod != first))
         .then(|| Finding::new(FindingCode::PodsWithoutRule, Severity::Error, message))
 }

@@ -158,6 +158,11 @@ pub struct PlaceRequest {
 }
 
 impl PlaceRequest {
+    /// Returns whether the request gives a rule, even if only one with an interval of 0.
+    pub(crate) const fn states_rules(&self) -> bool {
+        self.canary.is_some() || !self.rules.is_empty()
+    }
+
     /// Creates a request with default options.
     #[must_use]
     pub fn new(brokers: Vec<Broker>, topics: Vec<TopicRequest>, seed: i64) -> Self {
