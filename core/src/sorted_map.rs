@@ -5,11 +5,12 @@
 
 use alloc::vec::Vec;
 use core::{borrow::Borrow, mem};
+use serde::{Serialize, Serializer};
 
 use crate::sorting::OrderBy as _;
 
 /// Entries sorted by key. As in a `BTreeMap`, the last value that is collected for a key replaces the earlier ones.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SortedMap<K, V>(Vec<(K, V)>);
 
 impl<K, V> SortedMap<K, V> {
@@ -84,6 +85,12 @@ impl<K: Ord, V> From<Vec<(K, V)>> for SortedMap<K, V> {
 impl<K: Ord, V> FromIterator<(K, V)> for SortedMap<K, V> {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(entries: I) -> Self {
         Vec::from_iter(entries).into()
+    }
+}
+
+impl<K: Serialize, V: Serialize> Serialize for SortedMap<K, V> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.iter())
     }
 }
 

@@ -13,6 +13,7 @@ use crate::{
     },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     reassign::{current_of, original_replicas},
+    sorted_map::SortedMap,
     sorting::CollectByInsertion as _,
     sorting::OrderBy as _,
     state::{ClusterState, Details, PlacementDetails, Plan, PlanGoal, Row, Start, Unplaced},
@@ -61,8 +62,8 @@ pub struct SavedPlan {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) topic_configs: BTreeMap<String, BTreeMap<String, String>>,
     /// The expected size of each new replica, by topic.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    partition_bytes: BTreeMap<String, Decimal>,
+    #[serde(skip_serializing_if = "SortedMap::is_empty")]
+    partition_bytes: SortedMap<String, Decimal>,
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     allow_protected_growth: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -90,7 +91,7 @@ impl SavedPlan {
             cluster_id,
             partitions,
             topic_configs: BTreeMap::new(),
-            partition_bytes: BTreeMap::new(),
+            partition_bytes: SortedMap::new(),
             allow_protected_growth: false,
             max_disk_percent: None,
             desired_state: false,
@@ -120,7 +121,8 @@ impl SavedPlan {
             (self.version, self.podstripe_plan) = (2, 2);
         }
         self.cluster_id = self.cluster_id.or(details.cluster_id.clone());
-        self.partition_bytes.extend(details.sizes().map(|(topic, bytes)| (topic.into(), bytes.into())));
+        let sizes = details.sizes().map(|(topic, bytes)| (topic.into(), bytes.into()));
+        self.partition_bytes = self.partition_bytes.into_iter().chain(sizes).collect();
         self.allow_protected_growth |= details.allows_protected_growth;
         self.max_disk_percent = self.max_disk_percent.or(details.max_disk_percent);
         self.desired_state |= details.is_desired_state;
@@ -374,11 +376,13 @@ impl SavedPlan {
                 Some(rate.ok_or_else(|| field.expected(format_args!("bytes per second, at least 1")))?);
         }
         if let Some(sizes) = root.get("partitionBytes")? {
+            let mut read = Vec::new();
             for (topic, field) in sizes.entries("sizes by topic", MAX_TOPICS)? {
                 let bytes = u64::try_from(field.wide_integer()?)
                     .map_err(|_| field.expected(format_args!("bytes, at least 0")))?;
-                saved.partition_bytes.insert(topic.into(), bytes.into());
+                read.push((topic.into(), bytes.into()));
             }
+            saved.partition_bytes = read.into();
         }
         saved.with_details(&details_from(field)?)
     }

@@ -21,7 +21,7 @@ use crate::{
         Block, BlockKind, BrokerIndex, BrokerStatus, DirectoryMove, DirectoryMoves, Feasibility, Finding,
         FindingCode, Judge, KafkaVersion, Severity, Topics,
         balance::Extent,
-        blocked_writes, located, min_isr,
+        blocked_writes, brokers_by_pod, located, min_isr,
         partitions::checks::{
             self, About, PODLESS, marked_for_deletion, needs_all_replicas, skewed, unavailable,
         },
@@ -32,7 +32,6 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{Error, count_of, listed, named},
-    sorted_map::SortedMap,
     sorting::OrderBy as _,
     state::{ClusterState, PartitionState, ReplicaCounts, Row, missing},
     value::brief,
@@ -300,30 +299,25 @@ fn of_topics(plan: &[Row<'_>], topics: &Topics<'_>, given: Option<u32>, findings
 /// Partitions that are in one pod now, or in none, and have a replica in another when the plan has been executed.
 fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, findings: &mut Vec<Finding>) {
     let pod_of = |id: &BrokerId| judge.broker(*id).and_then(|broker| broker.pod.as_deref());
-    let pods = judge.cluster().brokers().iter().map(|broker| broker.pod.as_deref());
-    let mut leaving: SortedMap<Option<&str>, Vec<String>> = pods.map(|pod| (pod, Vec::new())).collect();
-    for row in plan {
-        let Some(now) = partition_of(topics, row).filter(|now| now.replicas != row.replicas) else {
-            continue;
-        };
-        let target = now.target();
-        let pod = target.iter().find_map(pod_of);
+    for pod in brokers_by_pod(judge.cluster().brokers()).iter().map(|it| it.name) {
         let stays = |id: &BrokerId| pod_of(id).is_none_or(|other| Some(other) == pod);
-        if target.iter().any(|id| judge.broker(*id).is_some())
-            && target.iter().all(stays)
-            && !row.replicas.iter().all(stays)
-            && let Some(partitions) = leaving.get_mut(&pod)
-        {
-            partitions.push(format!("{}-{}", row.topic, row.partition));
+        let is_member = |id: &BrokerId| judge.broker(*id).is_some() && pod_of(id) == pod;
+        let mut partitions = Vec::new();
+        for row in plan.iter().filter(|row| !row.replicas.iter().all(stays)) {
+            let target = partition_of(topics, row).map(|now| now.target()).unwrap_or_default();
+            if target.iter().any(is_member) && target.iter().all(stays) {
+                partitions.push(format!("{}-{}", row.topic, row.partition));
+            }
         }
-    }
-    for (pod, partitions) in leaving.iter().filter(|(_, partitions)| !partitions.is_empty()) {
+        if partitions.is_empty() {
+            continue;
+        }
         let message = format!(
             "brokers have pods but no rule is given: {} {} {}: {}",
             count_of("partition", partitions.len()),
             if partitions.len() == 1 { "leaves" } else { "leave" },
             pod.map_or_else(|| "the brokers without a pod".into(), |pod| format!("pod {}", brief(pod))),
-            listed(partitions)
+            listed(&partitions)
         );
         findings.push(Finding::new(FindingCode::LeavesPod, Severity::Warning, message));
     }

@@ -190,9 +190,8 @@ fn topic_steps(placement: &Value, creations: &[Creation<'_>], findings: &[Findin
 fn pod_errors(placement: &Value, checked: &[Finding]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for code in [FindingCode::PodsWithoutRule, FindingCode::RuleIgnored, FindingCode::PodlessBroker] {
-        let is_error =
-            |it: &&Value| it.text_at("code") == Some(code.name()) && it.text_at("severity") == Some("error");
-        if let Some(error) = items(placement, "warnings").iter().find(is_error)
+        if let Some(error) = finding_in(placement, "warnings", code.name())
+            && error.text_at("severity") == Some("error")
             && checked.iter().all(|it| it.code != code)
         {
             findings.push(Finding::new(code, Severity::Error, error.text_at("message").unwrap_or_default()));
@@ -207,5 +206,10 @@ fn items<'v>(result: &'v Value, list: &str) -> &'v [Value] {
 
 /// Returns the message of the first warning or note with this code.
 fn message_in<'v>(result: &'v Value, list: &str, code: &str) -> Option<&'v str> {
-    items(result, list).iter().find(|item| item.text_at("code") == Some(code))?.text_at("message")
+    finding_in(result, list, code)?.text_at("message")
+}
+
+/// Returns the first finding with this code, which is the most severe.
+fn finding_in<'v>(result: &'v Value, list: &str, code: &str) -> Option<&'v Value> {
+    items(result, list).iter().find(|item| item.text_at("code") == Some(code))
 }
