@@ -304,7 +304,8 @@ fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, finding
         let is_member = |id: &BrokerId| judge.broker(*id).is_some() && pod_of(id) == pod;
         let mut partitions = Vec::new();
         for row in plan.iter().filter(|row| !row.replicas.iter().all(stays)) {
-            let target = partition_of(topics, row).map(|now| now.target()).unwrap_or_default();
+            let changed = partition_of(topics, row).filter(|now| now.replicas != row.replicas);
+            let target = changed.map(PartitionState::target).unwrap_or_default();
             if target.iter().any(is_member) && target.iter().all(stays) {
                 partitions.push(format!("{}-{}", row.topic, row.partition));
             }
